@@ -76,11 +76,14 @@ export function summariseHealth(parts: HealthParts): HealthSummary {
     const level = failures === '' ? 'medium' : 'high';
     return { level, sentence: joinSentences(failures, warnings, healthy), caveat };
   }
-  const sentence = joinSentences(
-    healthy,
-    alarms && (alarms.length === 0 ? l10n.t('No alarms are set up.') : l10n.t('No alarm is on.')),
-  );
+  const sentence = joinSentences(healthy, describeQuietAlarms(alarms));
   return { level: reporting.length > 0 && caveat === '' ? 'tick' : 'low', sentence, caveat };
+}
+
+/** For alarms of which none is on; empty if they were not read. */
+export function describeQuietAlarms(alarms: HealthParts['alarms']): string {
+  if (alarms === undefined) return '';
+  return alarms.length === 0 ? l10n.t('No alarms are set up.') : l10n.t('No alarm is on.');
 }
 
 function describeFailures(

@@ -6,7 +6,12 @@ import { formatDecimal } from '../../log/text/quantities';
 import type { ClusterHealth, MetricReading } from '../../sources/clusterHealth/healthReading';
 import type { HumanError } from '../../sources/humanError';
 import { describeAlarm, groupAlarms } from '../health/alarmText';
-import { assessHealth, summariseHealth, type HealthAssessment } from '../health/healthSummary';
+import {
+  assessHealth,
+  describeQuietAlarms,
+  summariseHealth,
+  type HealthAssessment,
+} from '../health/healthSummary';
 import { withRemedies } from './messageItems';
 import type { HealthNode, StatusNode, TreeNode } from './nodes';
 
@@ -24,18 +29,44 @@ export function buildHealthRows(parent: HealthNode, health: ClusterHealth): Tree
     ...status,
   }));
   const { errors, metrics } = health;
-  // Without metrics, the errors are what needs attention.
-  if (metrics === undefined) return [...rows, ...buildErrorRows(parent, errors)];
+  if (metrics === undefined) {
+    // Without metrics, the errors are what needs attention, unless the role is meant to lack them.
+    const denied = errors.filter(isDenied);
+    const others = buildErrorRows(
+      parent,
+      errors.filter((error) => !isDenied(error)),
+    );
+    if (denied.length === 0) return [...rows, ...others];
+    const status = describeDenied(assessment);
+    return [
+      ...rows,
+      ...others,
+      { kind: 'status', parent, index: rows.length, errors: denied, ...status },
+    ];
+  }
   if (rows.length > 0 && assessment.unread === '' && errors.length === 0) return rows;
   const rest = describeRest(assessment, health, rows.length > 0);
   return [...rows, { kind: 'status', parent, index: rows.length, errors, ...rest }];
 }
 
+/** A denied request gets only its remedy, which names the permission. */
 export function buildErrorRows(
   parent: HealthNode | StatusNode,
   errors: readonly HumanError[],
 ): TreeNode[] {
-  return errors.flatMap((error, index) => withRemedies({ kind: 'message', parent, error, index }));
+  return errors.flatMap((error, index) =>
+    withRemedies({ kind: 'message', parent, error, index }).slice(isDenied(error) ? 1 : 0),
+  );
+}
+
+function isDenied({ summary }: HumanError): boolean {
+  return summary?.missingAction !== undefined;
+}
+
+function describeDenied({ unread }: HealthAssessment): Status {
+  const advice = vscode.l10n.t('Expand this row for the permissions that Health needs.');
+  const reason = vscode.l10n.t('No permission');
+  return { level: 'low', reason, detail: unread, tooltip: joinSentences(unread, advice) };
 }
 
 function listFailures(
@@ -120,8 +151,14 @@ function describeRest(
   const tooltip = joinSentences(sentence, unread);
   if (hasConcerns || (lacksStatus && reporting.length > 0))
     return { level: 'low', reason: vscode.l10n.t('Incomplete'), detail: unread, tooltip };
-  if (reporting.length > 0)
-    return { level, reason: vscode.l10n.t('All is well'), detail: unread || sentence, tooltip };
+  if (reporting.length > 0) {
+    return {
+      level,
+      reason: vscode.l10n.t('The HSMs are healthy'),
+      detail: unread || describeQuietAlarms(health.alarms),
+      tooltip: joinSentences(tooltip, vscode.l10n.t('For failures in the log, see Findings.')),
+    };
+  }
   const detail = unread || vscode.l10n.t('No HSM has published its status.');
   return { level, reason: vscode.l10n.t('Health is unknown'), detail, tooltip };
 }

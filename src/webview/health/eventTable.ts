@@ -36,13 +36,14 @@ export function renderEventTable(
       ? fillPlaceholders(strings.newestEvents, count, formatPageCount(visibleCount))
       : fillPlaceholders(strings.events, count);
   };
-  const section = element('section', { class: 'events' }, element('h2', {}, strings.timeline));
+  const section = element('section', { class: 'events' });
   if (rows.length === 0) {
-    section.append(element('p', {}, strings.noEvents));
+    section.append(element('h2', {}, strings.timeline), element('p', {}, strings.noEvents));
     return section;
   }
   const head = [strings.time, strings.lane, strings.event, strings.hsm];
-  const grid = renderHtmlTable(captionText(), head, rows.slice(0, visibleCount).map(cellsOf));
+  const caption = element('h2', {}, captionText());
+  const grid = renderHtmlTable({ caption }, head, rows.slice(0, visibleCount).map(cellsOf));
   section.append(grid);
   const moreText = (): string =>
     fillPlaceholders(
@@ -56,7 +57,7 @@ export function renderEventTable(
         .map((row) => renderHtmlRow(cellsOf(row)));
       visibleCount += next.length;
       grid.tBodies[0]?.append(...next);
-      if (grid.caption) grid.caption.textContent = captionText();
+      caption.textContent = captionText();
       next[0]?.querySelector('button')?.focus();
       more.textContent = moreText();
       more.hidden = visibleCount >= rows.length;

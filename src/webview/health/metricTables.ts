@@ -34,7 +34,7 @@ function summaries({ title, series, format }: MetricChart, strings: HealthString
     return [name, word(newest), word(lowest), word(highest), formatPageCount(points)];
   });
   const head = [strings.hsm, strings.newest, strings.lowest, strings.highest, strings.points];
-  return renderHtmlTable(title, head, rows);
+  return renderHtmlTable({ label: title }, head, rows);
 }
 
 function alarmThresholds({ alarms }: MetricChart, strings: HealthStrings): HTMLElement {
@@ -45,7 +45,7 @@ function alarmThresholds({ alarms }: MetricChart, strings: HealthStrings): HTMLE
     unmarked ?? strings.yes,
   ]);
   const head = [strings.alarmName, strings.hsm, strings.condition, strings.marked];
-  return renderHtmlTable(strings.alarms, head, rows);
+  return renderHtmlTable({ caption: strings.alarms }, head, rows);
 }
 
 function alarmTimes(
@@ -58,7 +58,11 @@ function alarmTimes(
     formatChartTime(formatter, secondsToMs(fromSeconds)),
     formatChartTime(formatter, secondsToMs(toSeconds)),
   ]);
-  return renderHtmlTable(strings.alarmTimes, [strings.alarmName, strings.from, strings.to], rows);
+  return renderHtmlTable(
+    { caption: strings.alarmTimes },
+    [strings.alarmName, strings.from, strings.to],
+    rows,
+  );
 }
 
 /** A table of all points. It is built when expanded, because a full cluster has 100,000. */
@@ -89,7 +93,7 @@ function allPoints(
       role: 'region',
       'aria-label': title,
     });
-    scroller.append(renderHtmlTable(title, head, cells));
+    scroller.append(renderHtmlTable({ label: title }, head, cells));
     details.append(scroller);
   });
   return details;

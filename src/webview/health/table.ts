@@ -2,16 +2,19 @@ import { element } from '../rendering';
 
 export type HtmlCell = Node | string;
 
-/** A table with column headers. The first cell of each row is its row header. */
+/**
+ * A table with column headers. The first cell of each row is its row header.
+ * @param name a label, for screen readers only, if a heading above the table already says it
+ */
 export function renderHtmlTable(
-  caption: string,
+  name: { readonly caption: HtmlCell } | { readonly label: string },
   head: readonly string[],
   rows: Iterable<readonly HtmlCell[]>,
 ): HTMLTableElement {
   return element(
     'table',
-    {},
-    element('caption', {}, caption),
+    'label' in name ? { 'aria-label': name.label } : {},
+    ...('caption' in name ? [element('caption', {}, name.caption)] : []),
     element(
       'thead',
       {},

@@ -104,11 +104,9 @@ describe('the health of a cluster in the tree', () => {
     assert.deepEqual([command?.command, command?.arguments], ['cloudhsm.showHealth', [node]]);
   });
 
-  it('has one row if all is well', async () => {
+  it('has one row if nothing needs attention, which speaks only of the HSMs and alarms', async () => {
     const { health, rows } = await startHealthy();
-    assert.deepEqual(await rows(await health()), [
-      'All is well: 1 HSM is healthy. No alarms are set up.',
-    ]);
+    assert.deepEqual(await rows(await health()), ['The HSMs are healthy: No alarms are set up.']);
   });
 
   it('lists unhealthy, degraded, silent and strained HSMs, each with the reason first', async () => {
@@ -128,7 +126,7 @@ describe('the health of a cluster in the tree', () => {
     ]);
   });
 
-  it('does not say that all is well if no HSM has published its status', async () => {
+  it('does not call the HSMs healthy if none has published its status', async () => {
     const { health, rows } = treeOf((await start()).source);
     assert.deepEqual(await rows(await health()), [
       'Health is unknown: CloudHSM does not list this cluster.',
@@ -140,23 +138,41 @@ describe('the health of a cluster in the tree', () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeAlarms' });
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
     const node = await health();
-    assert.deepEqual(await rows(node), ['All is well: Not read: the alarms and the list of HSMs.']);
+    assert.deepEqual(await rows(node), [
+      'The HSMs are healthy: Not read: the alarms and the list of HSMs.',
+    ]);
     const below = await children((await children(node))[0]);
     assert.deepEqual(
       below.map((row) => item(row).label),
-      [
-        'No permission',
-        'Allow cloudwatch:DescribeAlarms',
-        'No permission',
-        'Allow cloudhsm:DescribeClusters',
-      ],
+      ['Allow cloudwatch:DescribeAlarms', 'Allow cloudhsm:DescribeClusters'],
     );
-    assert.equal(new Set(below.map((row) => item(row).id)).size, 4);
+    assert.equal(new Set(below.map((row) => item(row).id)).size, 2);
     assert.equal(reported.length > 0, true);
 
     endpoint.faults.clear();
     await tree.refresh(below[0]);
-    assert.match((await rows(node)).join(), /^All is well: 1 HSM is healthy/);
+    assert.match((await rows(node)).join(), /^The HSMs are healthy: No alarms/);
+  });
+
+  it('has one quiet row for a role that may read only logs', async () => {
+    const { endpoint, health, rows, children, item } = await startHealthy();
+    for (const operation of ['GetMetricData', 'DescribeAlarms', 'DescribeClusters'] as const)
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation });
+    const node = await health();
+    assert.deepEqual(await rows(node), [
+      'No permission: Not read: the metrics, the alarms and the list of HSMs.',
+    ]);
+    const [row] = await children(node);
+    const { id, color } = item(row!).iconPath as vscode.ThemeIcon;
+    assert.deepEqual([id, color], ['info', undefined]);
+    assert.deepEqual(
+      (await children(row)).map((one) => item(one).label),
+      [
+        'Allow cloudwatch:GetMetricData',
+        'Allow cloudwatch:DescribeAlarms',
+        'Allow cloudhsm:DescribeClusters',
+      ],
+    );
   });
 
   it('lists what could not be read after the rows that need attention', async () => {

@@ -183,12 +183,12 @@ describe('connecting to AWS in the sidebar', () => {
     await window.treeRow('Unhealthy');
     await window.expandTreeRow('cluster-calm');
     await window.expandTreeRow('Health');
-    await window.expandTreeRow('All is well');
+    await window.expandTreeRow('The HSMs are healthy');
     await window.treeRow('Allow cloudwatch:DescribeAlarms');
     const rows = (await window.treeRows()).filter(({ level }) => level === 4);
     assert.deepEqual(
       rows.map(({ label }) => label),
-      ['All is well', 'Unhealthy', 'Warning level: Persistent keys', 'Incomplete'],
+      ['The HSMs are healthy', 'Unhealthy', 'Warning level: Persistent keys', 'Incomplete'],
     );
     await clickRow('Unhealthy');
     await window.page.locator('.tab.active', { hasText: 'Health of cluster-troubled' }).waitFor();

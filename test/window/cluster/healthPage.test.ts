@@ -217,7 +217,9 @@ describe("the health view's page in a browser of its own", function () {
     const [plain, named] = [await savePicture(), without];
     assert.notEqual(plain, named);
     await showTab('Table');
-    assert.equal(await view.page.locator('.tables caption', { hasText: /^Alarms$/ }).count(), 0);
+    const metric = view.page.locator('.tables [data-metric="HsmSessionCount"]');
+    await metric.getByRole('table', { name: await metric.locator('h2').innerText() }).waitFor();
+    assert.equal(await metric.locator('caption').count(), 0);
     await view.send({ type: 'page', page: pageOf([points], { alarms }) });
     const table = view.page.locator('.tables [data-metric="HsmSessionCount"] table', {
       hasText: 'line in the chart',
