@@ -11,6 +11,7 @@ import type {
   ToInventory,
 } from '../../webview/explorer/inventory/inventoryMessages';
 import { inventoryStrings } from '../../webview/explorer/inventory/inventoryStrings';
+import type { Badge } from '../../webview/explorer/messages';
 import { runListingAction } from './listingActions';
 import { firstScreenLines } from './modelScheduler';
 import type { TabView, ViewContext } from './tabView';
@@ -25,8 +26,6 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
   private displayed: { version: number; order: string; command: string | undefined } | undefined;
   /** Whether an update is queued. It will use the latest search and record, so one is enough. */
   private isUpdateQueued = false;
-  /** Whether the page has been sent the count since it loaded. */
-  private hasBadge = false;
 
   constructor(
     private readonly kind: InventoryKind,
@@ -39,7 +38,6 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
     this.sorting = state?.sorting;
     this.selected = state?.selected;
     this.displayed = undefined;
-    this.hasBadge = false;
   }
 
   update(): void {
@@ -50,26 +48,35 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
     const isDue =
       isVisible() || model.facts.verdict !== undefined || model.logSet?.refusal !== undefined;
     if (!isDue || this.isUpdateQueued || model.logSet === undefined) return;
-    const { isCounted, isBuilt } = this.inventory;
-    if (this.hasBadge && isCounted && (isBuilt || !isVisible())) return;
     this.isUpdateQueued = true;
     ask(() => this.catchUp()).then(undefined, logError);
   }
 
   private *catchUp(): Steps<void> {
-    const { inventory, kind } = this;
-    const { isVisible, setBadge, host, document } = this.context;
+    const { inventory } = this;
+    const { isVisible, host, document } = this.context;
     this.isUpdateQueued = false;
-    const count = yield* inventory.count();
+    if ((isVisible() || inventory.countsRows) && !inventory.isBuilt) {
+      yield* inventory.build(host.listings.of(document.uri));
+      if (isVisible()) this.show();
+    }
+    const counts = yield* inventory.count();
+    this.showBadge(counts && this.buildBadge(counts));
+  }
+
+  private showBadge(badge: Badge | undefined): void {
+    // Otherwise the search has changed meanwhile, and the next count is on its way.
+    if (!this.isUpdateQueued) this.context.setBadge(badge);
+  }
+
+  private buildBadge(counts: readonly [found: number, all: number]): Badge {
+    const { format } = this.context.model.facts;
+    const share = format.share(...counts);
     const label =
-      kind === 'keys'
-        ? vscode.l10n.t('{0} persistent keys', count ?? '')
-        : vscode.l10n.t('{0} users', count ?? '');
-    setBadge(count === undefined ? undefined : { count, label });
-    this.hasBadge = true;
-    if (!isVisible() || inventory.isBuilt) return;
-    yield* inventory.build(host.listings.of(document.uri));
-    this.show();
+      this.kind === 'keys'
+        ? vscode.l10n.t('{0} persistent keys', share)
+        : vscode.l10n.t('{0} users', share);
+    return { count: format.count(counts[0]), label };
   }
 
   private show(): void {

@@ -14,6 +14,7 @@ import {
 import { addTo } from '../../../log/collections/maps';
 import type { TimeFormatter } from '../timeFormatter';
 import type { RichTextPart, RichText } from '../viewModel';
+import type { InventoryPeriod } from './inventoryPeriod';
 import type { CellView, IncidentLevel, ColumnView, GroupView } from './inventoryViewModel';
 
 /** A cluster at one time. */
@@ -25,6 +26,7 @@ export interface InventoryFacts {
   readonly verdict: Verdict | undefined;
   readonly format: TimeFormatter;
   readonly hasOneHsm: boolean;
+  readonly period: InventoryPeriod;
 }
 
 /** What a search can find an item by. Untrusted. */

@@ -22,6 +22,7 @@ import {
   type InventoryContent,
   type InventoryFacts,
   type InventoryItem,
+  type Searchable,
   quietText,
 } from './inventory';
 import {
@@ -29,8 +30,10 @@ import {
   ListingAction,
   type ListingNotes,
   describeInventoryListings,
+  scopeEndNote,
 } from './inventoryNotes';
-import { hasEventTerms, createEventTest, createItemTest, type ItemTest } from './inventorySearch';
+import { findScopeEndUsecs, InventoryPeriod } from './inventoryPeriod';
+import { createEventTest, createScopeTest, ItemSearch, type ItemTest } from './inventorySearch';
 import { buildKeyInventory } from './keyInventory';
 import type {
   InventoryKind,
@@ -42,9 +45,12 @@ import type {
 import { buildUserInventory } from './userInventory';
 import { withTime } from '../../../log/search/searchEdits';
 import { hasOneHsm } from '../searchedHsms';
+import { leaveScopeAction } from '../streamScope';
 
 /** A group lists this many members. The search finds the others. */
 const maxMembers = 50;
+/** With more events, a table is too slow to build only for the number on its tab. */
+const maxEventsToCount = 100_000;
 
 type Source = Pick<ExplorerModel, 'facts' | 'logSet' | 'selection'>;
 
@@ -70,6 +76,9 @@ class Cached<Value> {
 interface BuiltInventory extends ListingNotes {
   readonly inventory: InventoryContent;
   readonly notes: readonly PageNote[];
+  /** Its rows, and the members of its groups. */
+  readonly searchable: readonly Searchable[];
+  readonly hasEnded: boolean;
 }
 
 /**
@@ -99,23 +108,42 @@ export class InventoryModel {
 
   /** Whether `buildView` would be up to date without `build`. */
   get isBuilt(): boolean {
-    const { found, search } = this.source.selection;
+    const { found } = this.source.selection;
     return (
       this.built.isFor(this.inputs) &&
-      (!hasEventTerms(search, this.source.facts) || this.eventFilter.isFor([found]))
+      (this.eventFilter.isFor([found]) || !this.itemSearch.hasEventTerms)
     );
   }
 
-  /** Whether the last result of `count` is still up to date. */
-  get isCounted(): boolean {
-    const { logSet, selection } = this.source;
-    return this.state.isFor([logSet, selection.search.time.to]);
+  /** Whether `count` needs `build` first, and that is quick enough for a hidden view. */
+  get countsRows(): boolean {
+    const { facts, selection } = this.source;
+    return selection.typed.terms.length > 0 && facts.events.length <= maxEventsToCount;
+  }
+
+  private get itemSearch(): ItemSearch {
+    const { facts, selection } = this.source;
+    return new ItemSearch(selection.typed, facts, this.built.value?.searchable ?? []);
+  }
+
+  /** Applies the typed search. What is built is within the scope already. */
+  private createTest(): ItemTest {
+    const { itemSearch } = this;
+    return itemSearch.createTest(itemSearch.hasEventTerms ? this.eventFilter.value : undefined);
+  }
+
+  /** The moment that is shown, Unix µs; Infinity for the end of the logs. */
+  private get atUsecs(): number {
+    const { facts, selection } = this.source;
+    return Math.min(selection.search.time.to - 1, findScopeEndUsecs(facts));
   }
 
   private get inputs(): readonly unknown[] {
     const { facts, logSet, selection } = this.source;
     return [
       logSet,
+      this.atUsecs,
+      selection.search.time.from,
       selection.search.time.to,
       facts.verdict,
       facts.format,
@@ -132,21 +160,24 @@ export class InventoryModel {
       : undefined;
   }
 
-  /** How many users or keys there are, whatever the search. For the view's tab. */
-  *count(): Steps<string | undefined> {
-    const { set } = this;
+  /** For the view's tab: how many rows the search finds, and of how many. Undefined if that needs `build`. */
+  *count(): Steps<readonly [found: number, all: number] | undefined> {
+    const { set, source } = this;
     if (set === undefined) return undefined;
     const { users, keys } = yield* this.computeState(set);
-    return this.source.facts.format.count(
-      this.kind === 'users' ? users.length : keys.filter(mayBePersistent).length,
-    );
+    const isInScope = createScopeTest(source.facts);
+    const all = this.kind === 'users' ? users : keys.filter(mayBePersistent);
+    const { length } = all.filter(({ on }) => isInScope(on));
+    if (source.selection.typed.terms.length === 0) return [length, length];
+    const items = this.isBuilt ? this.built.value?.inventory.items : undefined;
+    return items && [items.filter(this.createTest()).length, length];
   }
 
   private computeState(set: LogSet): Steps<NamedState> {
-    const { to } = this.source.selection.search.time;
-    return this.state.get([set, to], function* () {
+    const { atUsecs } = this;
+    return this.state.get([set, atUsecs], function* () {
       const record = yield* set.record();
-      return buildNamedState(record, to === Infinity ? record.lastUsecs : to - 1);
+      return buildNamedState(record, atUsecs === Infinity ? record.lastUsecs : atUsecs);
     });
   }
 
@@ -173,17 +204,27 @@ export class InventoryModel {
         verdict: facts.verdict,
         format: facts.format,
         hasOneHsm: hasOneHsm(facts),
+        period: new InventoryPeriod(selection.search.time, facts),
       };
-      const inventory = yield* (kind === 'users' ? buildUserInventory : buildKeyInventory)(known);
+      const inventory = limitInventory(
+        yield* (kind === 'users' ? buildUserInventory : buildKeyInventory)(known),
+        facts,
+      );
+      const endUsecs = findScopeEndUsecs(facts);
       const listings = describeInventoryListings(kind, known, added);
       const hasListing = state.listings.some((listing) => listing[kind] > 0);
       return {
         inventory,
         ...listings,
-        notes: inventoryLimitNotes(kind, known, facts, hasListing),
+        notes: [
+          ...(state.at === endUsecs ? [scopeEndNote(endUsecs, facts)] : []),
+          ...inventoryLimitNotes(kind, known, facts, hasListing),
+        ],
+        searchable: [...inventory.items, ...inventory.groups.flatMap(({ members }) => members)],
+        hasEnded: endUsecs !== Infinity,
       };
     });
-    if (hasEventTerms(selection.search, facts))
+    if (this.itemSearch.hasEventTerms)
       yield* this.eventFilter.get([selection.found], () =>
         createEventTest(facts, selection.found, kind),
       );
@@ -197,8 +238,7 @@ export class InventoryModel {
     const reason = whyNoState(facts, source.logSet);
     const built = reason === undefined ? this.built.value : undefined;
     const { items = [], columns = [], groups = [] } = built?.inventory ?? {};
-    const isInEvents = hasEventTerms(search, facts) ? this.eventFilter.value : undefined;
-    const test = createItemTest(search, facts, isInEvents);
+    const test = this.createTest();
     const found = built === undefined ? [] : this.sort(built, sorting).filter(test);
     const groupViews = groups.flatMap((group) => buildGroupView(group, test, facts));
     const waiting = plainNote(l10n.t('Reading the logs…'));
@@ -213,6 +253,7 @@ export class InventoryModel {
         to === Infinity
           ? undefined
           : `${facts.format.shortDate(to - 1)} ${facts.format.time(to - 1)}`,
+      hasEnded: built?.hasEnded === true,
       columns: columns.map(({ id, title, width, grow, drop, startsDown }) => ({
         id,
         title,
@@ -232,7 +273,7 @@ export class InventoryModel {
       empty:
         found.length > 0
           ? undefined
-          : (reason ?? (built ? nothingFound(kind, search, items.length) : waiting)),
+          : (reason ?? (built ? nothingFound(kind, search, items.length, facts) : waiting)),
       groups: groupViews,
     };
   }
@@ -260,6 +301,20 @@ export class InventoryModel {
       this.sorted = { from: built, by, items: sortItems(built.inventory, sorting) };
     return this.sorted.items;
   }
+}
+
+/** Keeps what a stream's tab shows. The members of a group name their HSMs, if they are a stream's at all. */
+function limitInventory(inventory: InventoryContent, facts: ExplorerFacts): InventoryContent {
+  if (facts.scope === undefined) return inventory;
+  const isInScope = createScopeTest(facts);
+  return {
+    ...inventory,
+    items: inventory.items.filter(({ hsms }) => isInScope(hsms)),
+    groups: inventory.groups.map((group) => ({
+      ...group,
+      members: group.members.filter(({ hsms }) => hsms.length > 0 && isInScope(hsms)),
+    })),
+  };
 }
 
 /** Sorts by a column, or by default by incident. Either way, users and keys in incidents come first. */
@@ -337,7 +392,12 @@ function whyNoState(
   return record?.firstUsecs === Infinity ? warningNote(whyNoRecord(logs)) : undefined;
 }
 
-function nothingFound(kind: InventoryKind, search: Search, all: number): PageNote {
+function nothingFound(
+  kind: InventoryKind,
+  search: Search,
+  all: number,
+  { scope }: ExplorerFacts,
+): PageNote {
   if (all > 0) {
     const text =
       kind === 'keys'
@@ -345,6 +405,13 @@ function nothingFound(kind: InventoryKind, search: Search, all: number): PageNot
         : l10n.t('No user matches the search.');
     const time = searchOfTime(search.time);
     return plainNote(text, searchAction(time, l10n.t('Clear the search')));
+  }
+  if (scope !== undefined && search.time.to === Infinity) {
+    const text =
+      kind === 'keys'
+        ? l10n.t('This stream shows no persistent key.')
+        : l10n.t('This stream shows no user.');
+    return plainNote(text, leaveScopeAction());
   }
   const text =
     kind === 'keys'

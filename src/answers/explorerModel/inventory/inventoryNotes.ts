@@ -120,6 +120,11 @@ function describeUserMatch({ users }: ComparedListing, { state, format }: Invent
   );
 }
 
+/** @param endUsecs the last moment of the tab's HSMs, Unix µs */
+export function scopeEndNote(endUsecs: number, { format }: ExplorerFacts): PageNote {
+  return plainNote(l10n.t('As of the last event in this tab, {0}.', format.moment(endUsecs)));
+}
+
 /** What the table may lack, and how to get the rest. */
 export function inventoryLimitNotes(
   kind: InventoryKind,

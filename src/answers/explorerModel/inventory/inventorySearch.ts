@@ -1,38 +1,68 @@
 /** Applies the search to users and keys. They are listed as of the end of its time range; its start is ignored. */
 import { userKey } from '../../../log/table/sender';
-import { type Search, type TermCondition, decideTerms, leavesOf } from '../../../log/search/search';
+import {
+  type Search,
+  type TermCondition,
+  decideTerms,
+  leavesOf,
+  termOf,
+} from '../../../log/search/search';
 import {
   parseTypedNumber,
   fragmentTest,
+  outcomeNamed,
   rawTextTest,
   userTest,
   wordValue,
 } from '../../../log/search/valueMatching';
 import type { Steps } from '../../../log/collections/slices';
 import type { EventSet } from '../columns/eventSet';
+import { matchKinds } from '../columns/foundEvents';
 import type { ExplorerFacts } from '../explorerFacts';
 import type { Searchable } from './inventory';
 import { memoize } from '../../../log/collections/maps';
 
 export type ItemTest = (item: Searchable) => boolean;
 
-/**
- * Tests an item by its own names and text, so that one in no event is found too.
- * @param isInEvents decides where the names do not
- */
-export function createItemTest(
-  { terms }: Search,
-  facts: ExplorerFacts,
-  isInEvents: ItemTest | undefined,
-): ItemTest {
-  const testOf = memoize((wanted: TermCondition) => conditionTest(wanted, facts));
-  return (item) =>
-    decideTerms(terms, (wanted) => testOf(wanted)?.(item)) ?? isInEvents?.(item) !== false;
+/** Applies a search to the rows and the groups of one view. */
+export class ItemSearch {
+  /** Undefined for a condition that only events can decide. */
+  private readonly testOf: (wanted: TermCondition) => ItemTest | undefined;
+
+  constructor(
+    private readonly search: Search,
+    facts: ExplorerFacts,
+    all: readonly Searchable[],
+  ) {
+    this.testOf = memoize((wanted: TermCondition) => {
+      const test = conditionTest(wanted, facts);
+      if (wanted.kind !== 'word' || test === undefined) return test;
+      // `failed` and `wrap` are about events. A name that has `failed` in it must not hide the failures.
+      const isOwn = outcomeNamed(wanted.word) === undefined && all.some(test);
+      return isOwn || !matchKinds([termOf(wanted)], facts.events).includes(1) ? test : undefined;
+    });
+  }
+
+  /** Whether it has terms that only events can match, such as `is:failed`. */
+  get hasEventTerms(): boolean {
+    return leavesOf(this.search.terms).some(({ wanted }) => this.testOf(wanted) === undefined);
+  }
+
+  /**
+   * Tests an item by its own names and text, so that one in no event is found too.
+   * @param isInEvents decides where the names do not
+   */
+  createTest(isInEvents: ItemTest | undefined): ItemTest {
+    const { terms } = this.search;
+    return (item) =>
+      decideTerms(terms, (wanted) => this.testOf(wanted)?.(item)) ?? isInEvents?.(item) !== false;
+  }
 }
 
-/** Whether a search has terms that only events can match, such as `is:failed`. */
-export function hasEventTerms({ terms }: Search, facts: ExplorerFacts): boolean {
-  return leavesOf(terms).some(({ wanted }) => conditionTest(wanted, facts) === undefined);
+/** Tests whether a user or key is on an HSM of the scope. One that no HSM is known to hold may be on any. */
+export function createScopeTest({ scope }: ExplorerFacts): (hsms: readonly string[]) => boolean {
+  return (hsms) =>
+    scope === undefined || hsms.length === 0 || hsms.some((hsm) => scope.streams.includes(hsm));
 }
 
 function conditionTest(wanted: TermCondition, { events }: ExplorerFacts): ItemTest | undefined {

@@ -63,6 +63,8 @@ export interface InventoryViewModel {
   readonly count: string;
   /** The chosen time; undefined for the end of the log. */
   readonly asOf: string | undefined;
+  /** Whether the tab's HSMs are gone, so that its end is their last event. */
+  readonly hasEnded?: boolean;
   readonly columns: readonly ColumnView[];
   readonly sorting: Sorting | undefined;
   readonly notes: readonly PageNote[];

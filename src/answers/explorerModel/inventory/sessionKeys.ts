@@ -14,19 +14,28 @@ import {
 /** The summary names this many users. */
 const maxNamed = 3;
 
-/** All session keys up to the time as one row, which unfolds to one line for each user. */
-export function groupSessionKeys({ history, state, format }: InventoryFacts): SummaryGroup {
+/** Finds the commands that are counted here. */
+const commandTerm = formatAnyOfTerm('what', ['key', 'key import', 'key export']);
+
+/** The session keys of the period as one row, which unfolds to one line for each user. */
+export function groupSessionKeys({ history, state, format, period }: InventoryFacts): SummaryGroup {
+  const { streams, time } = period;
+  const searchFor = (users: readonly string[]): string =>
+    period.search(formatAnyOfTerm('by', users), commandTerm);
   const activities = history.activities.filter(({ object }) => object === 'session keys');
   const open = groupBy(
-    state.keys.filter(({ kind }) => kind === 'session'),
+    state.keys
+      .filter(({ kind, made }) => kind === 'session' && (made ?? -Infinity) >= time.from)
+      .filter(({ on }) => streams.length === 0 || on.some((hsm) => streams.includes(hsm))),
     ({ madeBy }) => madeBy ?? undefined,
   );
   const summaries = new Map<SummaryMember, string>();
   for (const [user, own] of groupBy(activities, (activity) => activity.user)) {
     const total = (...verbs: readonly string[]): number =>
-      own.reduce((sum, { verb, count }) => sum + (verbs.includes(verb) ? count : 0), 0);
+      own.reduce((sum, one) => sum + (verbs.includes(one.verb) ? period.countActs(one) : 0), 0);
     const keys = open.get(user) ?? [];
     const counts = [total('create'), total('import'), total('export'), keys.length];
+    if (counts.every((count) => count === 0)) continue;
     const name = user === undefined ? l10n.t('unknown users') : formatName(user);
     const term = user === undefined ? '' : formatTerm('user', user);
     const sentence = l10n.t(
@@ -38,10 +47,10 @@ export function groupSessionKeys({ history, state, format }: InventoryFacts): Su
       text: toSearchText(user, 'session keys', ...keys.map(({ handle }) => handle)),
       users: user === undefined ? [] : [user],
       keys,
-      hsms: [],
+      hsms: streams,
       count: total('create', 'import'),
       describe: () => [
-        { text: name, ...(term !== '' && { search: term }) },
+        { text: name, ...(user !== undefined && { search: searchFor([user]) }) },
         quietText(` ${sentence}`),
       ],
     };
@@ -64,11 +73,10 @@ export function groupSessionKeys({ history, state, format }: InventoryFacts): Su
       const parts = members.slice(0, maxNamed).map((one) => summaries.get(one) ?? '');
       if (members.length > maxNamed) parts.push('…');
       parts.push(left === 0 ? l10n.t('All gone') : l10n.t('{0} still there', format.count(left)));
-      const isNamed = users.length === members.length && users.length <= maxNamed;
       return {
         title: format.plural(total, '1 session key', '{0} session keys'),
         summary: parts.join(' · '),
-        search: `${isNamed ? `${formatAnyOfTerm('by', users)} ` : ''}what:key`,
+        search: searchFor(users.length === members.length ? users : []),
       };
     },
   };

@@ -1,11 +1,12 @@
 /** What the Users view sums up below its table. */
 import * as l10n from '@vscode/l10n';
 import { formatName, formatHsm } from '../../../cluster/phrases';
-import { itemTimesUsecs } from '../../../cluster/series';
 import { roleOfUserType } from '../../../cluster/record/clusterState';
 import { userKey } from '../../../log/table/sender';
 import { termName } from '../../../log/reference/terms';
 import { formatTerm } from '../../../log/search/searchTerms';
+import { formatAnyOfTerm } from '../../../log/search/searchText';
+import type { Steps } from '../../../log/collections/slices';
 import { capitalised, printable } from '../../../log/text/printable';
 import { minuteUsecs } from '../../../log/time/units';
 import {
@@ -15,24 +16,28 @@ import {
   quietText,
   toSearchText,
 } from './inventory';
+import { failedLoginTerms } from './inventoryPeriod';
 import { formatDoer, nameHsm } from '../../../cluster/findings/activity/wording';
 
-export function buildUserGroups(known: InventoryFacts): readonly SummaryGroup[] {
+/** A search lists this many unknown names, even if excluding the others would be shorter. */
+const maxNamed = 20;
+
+export function* buildUserGroups(known: InventoryFacts): Steps<readonly SummaryGroup[]> {
   return [
     groupDeletedUsers(known),
-    groupUnknownNames(known),
+    yield* groupUnknownNames(known),
     groupOpenLogins(known),
     groupHsms(known),
   ];
 }
 
-function member(name: string, sentence: () => string, count = 1): SummaryMember {
+function member(name: string, sentence: () => string): SummaryMember {
   const term = formatTerm('user', name);
   const describe: SummaryMember['describe'] = () => [
     { text: formatName(name), search: term },
     quietText(sentence()),
   ];
-  return { term, text: toSearchText(name), users: [name], keys: [], hsms: [], count, describe };
+  return { term, text: toSearchText(name), users: [name], keys: [], hsms: [], count: 1, describe };
 }
 
 function groupDeletedUsers({ facts: { record }, state, format }: InventoryFacts): SummaryGroup {
@@ -64,16 +69,22 @@ function groupDeletedUsers({ facts: { record }, state, format }: InventoryFacts)
   };
 }
 
-function groupUnknownNames({ facts, state, format }: InventoryFacts): SummaryGroup {
+function* groupUnknownNames({ facts, state, format, period }: InventoryFacts): Steps<SummaryGroup> {
   const older = facts.record.users.filter(
     ({ created }) => (created?.timeUsecs ?? -Infinity) <= state.at,
   );
   const users = new Set([...older, ...state.users].map(({ name }) => userKey(name)));
+  const failed = yield* period.findFailedLogins();
   const spans = new Map<SummaryMember, readonly number[]>();
-  for (const [name, refusals] of facts.refusedLogins.byUser) {
-    const times = itemTimesUsecs(refusals);
-    const count = (): string => (times.length === 1 ? '' : ` ${format.count(times.length)}×`);
-    if (!users.has(userKey(name))) spans.set(member(name, count, times.length), times);
+  for (const name of facts.refusedLogins.byUser.keys()) {
+    const times = failed.get(userKey(name));
+    if (times === undefined || users.has(userKey(name))) continue;
+    const count = times.length;
+    const describe: SummaryMember['describe'] = () => [
+      { text: formatName(name), search: period.search(failedLoginTerms, formatTerm('user', name)) },
+      quietText(count === 1 ? '' : ` ${l10n.t('{0} events', format.count(count))}`),
+    ];
+    spans.set({ ...member(name, () => ''), hsms: period.streams, count, describe }, times);
   }
   return {
     id: 'unknown',
@@ -84,6 +95,7 @@ function groupUnknownNames({ facts, state, format }: InventoryFacts): SummaryGro
       let last = -Infinity;
       for (const times of members.map((one) => spans.get(one) ?? []))
         [first, last] = [Math.min(first, times[0] ?? first), Math.max(last, times.at(-1) ?? last)];
+      const names = members.flatMap((one) => one.users);
       return {
         title: format.plural(
           members.length,
@@ -91,10 +103,18 @@ function groupUnknownNames({ facts, state, format }: InventoryFacts): SummaryGro
           '{0} unknown names tried to log in',
         ),
         summary: last - first < minuteUsecs ? format.moment(first) : format.span(first, last),
-        search: 'opcode:CN_LOGIN is:failed',
+        search: period.search(failedLoginTerms, formatNamesTerm(names, [...failed.keys()])),
       };
     },
   };
+}
+
+/** The term for some of the names. A spray tries thousands, so it may exclude the others instead. */
+function formatNamesTerm(names: readonly string[], allKeys: readonly string[]): string {
+  const own = new Set(names.map(userKey));
+  const others = allKeys.filter((key) => !own.has(key));
+  if (names.length <= Math.max(maxNamed, others.length)) return formatAnyOfTerm('user', names);
+  return others.length === 0 ? '' : `-${formatAnyOfTerm('user', others)}`;
 }
 
 function groupOpenLogins({ state, format }: InventoryFacts): SummaryGroup {

@@ -65,7 +65,7 @@ export function* buildUserInventory(known: InventoryFacts): Steps<InventoryConte
     });
   });
   items.sort((one, other) => (other.state.lastLogin ?? 0) - (one.state.lastLogin ?? 0));
-  return { items, columns: buildColumns(items, known), groups: buildUserGroups(known) };
+  return { items, columns: buildColumns(items, known), groups: yield* buildUserGroups(known) };
 }
 
 /** A user's routine, or else how often they logged in. */

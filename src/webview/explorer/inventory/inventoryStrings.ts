@@ -5,6 +5,7 @@ export function inventoryStrings() {
   return {
     asOf: l10n.t('As of'),
     now: l10n.t('Now'),
+    lastEvent: l10n.t('Last event'),
     nowTitle: l10n.t('The end of the log'),
     chooseTime: l10n.t('A time…'),
     copy: l10n.t('Copy'),

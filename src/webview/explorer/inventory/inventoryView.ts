@@ -71,8 +71,8 @@ class InventoryView implements PageView<ToInventory> {
       one.contains(document.activeElement),
     );
     this.displayed = message;
-    if (before === undefined || hasChangedParts(before, inventory, 'asOf'))
-      this.showTime(inventory.asOf, strings);
+    if (before === undefined || hasChangedParts(before, inventory, 'asOf', 'hasEnded'))
+      this.showTime(message);
     if (hasChangedParts(before, inventory, 'notes', 'listings', 'command')) this.showNotes(message);
     if (hasChangedParts(before, inventory, 'empty'))
       this.empty.replaceChildren(
@@ -98,11 +98,11 @@ class InventoryView implements PageView<ToInventory> {
     this.host.saveState(this.state);
   }
 
-  private showTime(asOf: string | undefined, strings: InventoryStrings): void {
+  private showTime({ inventory: { asOf, hasEnded }, strings }: InventoryUpdate): void {
     const { tools, host } = this;
     const focused = [...tools.querySelectorAll('button')].findIndex((one) => one.matches(':focus'));
     const buttons = [
-      button(strings.now, () => host.send({ type: 'now' }), {
+      button(hasEnded ? strings.lastEvent : strings.now, () => host.send({ type: 'now' }), {
         title: strings.nowTitle,
         'aria-pressed': String(asOf === undefined),
       }),
