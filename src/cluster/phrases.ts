@@ -38,10 +38,14 @@ export function joinNames(names: readonly string[]): string {
 }
 
 /** Formats the first few items, and counts the rest. */
-export function formatSome<Item>(items: readonly Item[], format: (item: Item) => string): string {
-  const some = items.slice(0, maxNamed).map(format).join(', ');
-  return items.length > maxNamed
-    ? l10n.t('{0} and {1} more', some, formatInteger(items.length - maxNamed))
+export function formatSome<Item>(
+  items: readonly Item[],
+  format: (item: Item) => string,
+  most = maxNamed,
+): string {
+  const some = items.slice(0, most).map(format).join(', ');
+  return items.length > most
+    ? l10n.t('{0} and {1} more', some, formatInteger(items.length - most))
     : some;
 }
 

@@ -15,9 +15,12 @@ import { proposeException, type ExceptionProposal } from './wording/proposedExce
 export interface ExceptionOffer {
   readonly findings: readonly {
     headline: string;
+    isMinor?: boolean;
     narrow: ExceptionProposal;
     wide?: ExceptionProposal | undefined;
   }[];
+  /** Its review is offered instead of exceptions that would silence nothing new. */
+  readonly incident?: Incident;
   /** `formatEffect` for each change of the rules; empty if the logs cannot be judged now. */
   readonly effectsOf?: (rules: RuleSet, changed: readonly RuleSet[]) => Promise<readonly string[]>;
 }

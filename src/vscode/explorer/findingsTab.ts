@@ -11,6 +11,7 @@ import type {
   FindingsViewModel,
 } from '../../answers/explorerModel/findings/findingsViewModel';
 import { incidentTerm } from '../../log/search/searchTerms';
+import { isSerious } from '../../cluster/findings/rules/rule';
 import type { Verdict } from '../../cluster/findings/verdict';
 import {
   type ExceptionOffer,
@@ -118,8 +119,10 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
   private buildExceptionOffer(incident: Incident, verdict: Verdict): ExceptionOffer {
     const { model, ask } = this.context;
     return {
+      incident,
       findings: listExceptable(incident).map((finding) => ({
         headline: finding.headline,
+        isMinor: !isSerious(finding.level),
         narrow: proposeException(finding),
         wide: proposeFamilyException(finding, verdict),
       })),

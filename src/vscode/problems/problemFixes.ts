@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { proposeException } from '../../cluster/findings/wording/proposedExceptions';
 import { formatLevel } from '../../cluster/findings/rules/ruleWording';
 import { usecsToMs } from '../../log/time/units';
 import { plainLabel } from '../ui/plainLabel';
@@ -39,7 +40,11 @@ export class ProblemFixes implements vscode.CodeActionProvider {
     const fetchMore = fetched && fetchCommand(fetched);
     const findingFixes = diagnostics
       .filter((problem) => problem instanceof FindingDiagnostic)
-      .flatMap((problem) => [...reviewFix(problem), exceptionFix(problem), hideFix(uri, problem)]);
+      .flatMap((problem) => [
+        ...reviewFix(problem),
+        ...exceptionFix(problem),
+        hideFix(uri, problem),
+      ]);
     const checkFixes = own.flatMap((problem) => {
       const code = problemCode(problem);
       if (code === excerptCode) return [wholeLogFix(uri, problem), hideFix(uri, problem)];
@@ -96,12 +101,11 @@ function reviewFix(problem: FindingDiagnostic): readonly vscode.CodeAction[] {
   return [quickFix(problem, commandLink(title, 'cloudhsm.addException', [incident]))];
 }
 
-function exceptionFix(problem: FindingDiagnostic): vscode.CodeAction {
+function exceptionFix(problem: FindingDiagnostic): readonly vscode.CodeAction[] {
+  if (proposeException(problem.finding).isSpent === true) return [];
   const title = vscode.l10n.t('Add an exception to “{0}”…', problem.finding.rule.id);
-  return quickFix(
-    problem,
-    commandLink(title, 'cloudhsm.addException', { finding: problem.finding }),
-  );
+  const link = commandLink(title, 'cloudhsm.addException', { finding: problem.finding });
+  return [quickFix(problem, link)];
 }
 
 /** A command that fetches more events, and the problems it may resolve. */

@@ -135,6 +135,7 @@ describe('the audit of open logs', () => {
     );
     const fix = fixes.find(({ title }) => title.includes(`exception to “${attack}”`))?.command;
     const choices = ['Give a reason…', 'For a year'];
+    stubPrompt('showWarningMessage', () => 'Silence');
     stubPrompt('showQuickPick', async (items: Promise<readonly vscode.QuickPickItem[]>) => {
       const wanted = choices.shift();
       return (await items).find(({ label }) => label === wanted);
@@ -197,6 +198,7 @@ describe('the audit of open logs', () => {
       );
       return items[3];
     });
+    stubPrompt('showWarningMessage', () => 'Silence');
     await executeCommand('cloudhsm.addException', offer);
     assert.deepEqual(shown, [
       `For 90 days|through ${dayAfter(90)}|"tenant_1"`,
@@ -218,6 +220,7 @@ describe('the audit of open logs', () => {
     let click!: (button: string) => void;
     stubPrompt('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
     stubPrompt('showInformationMessage', () => new Promise((resolve) => (click = resolve)));
+    stubPrompt('showWarningMessage', () => 'Silence');
     await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
     const editor = await vscode.window.showTextDocument(rules);
     const text = editor.document.getText();
@@ -248,6 +251,7 @@ describe('the audit of open logs', () => {
       stubPrompt('showQuickPick', async (items: Promise<readonly unknown[]>) => (await items)[0]);
       const rule = bundledRules.find(({ id }) => id === 'key-deleted');
       const narrow = { rule, where: { by: 'Ł' }, sinceUsecs: 0 };
+      stubPrompt('showWarningMessage', () => 'Silence');
       await executeCommand('cloudhsm.addException', { findings: [{ headline: '', narrow }] });
       await executeCommand('workbench.action.files.revert');
       const outcome = (await readFile(rules.fsPath, 'latin1')) + error;

@@ -163,8 +163,12 @@ describe('the explorer in the window', () => {
     await picker.getByRole('button', { name: 'OK' }).click();
     await answer('Why is this expected?', 'Escrow');
     await picker.getByText('Closes 0 incidents, silences part of 1 more, and leaves').waitFor();
-    await picker.getByPlaceholder(`Silences ${silenced}`).press('Enter');
-    const until = /through ([\d-]+)/.exec(await window().notification(silenced))?.[1];
+    await window().pick('For 90 days');
+    const dialog = window().page.locator('.monaco-dialog-box', { hasText: silenced });
+    const until = /through ([\d-]+)/.exec(await dialog.innerText())?.[1];
+    await takePicture(window(), 'findings-normal-confirm');
+    await dialog.getByRole('button', { name: 'Silence' }).click();
+    await window().notification(`Marked as normal through ${until}`);
     await findings
       .getByRole('region', { name: 'Exceptions' })
       .getByText('Reason: Escrow')

@@ -60,6 +60,19 @@ describe('the Findings view in the window', () => {
     await takePicture(window(), 'findings-small-print-open');
   });
 
+  it('offers the review instead of an exception for a deleted key', async () => {
+    await showFindings();
+    const deleted = explorer.findings.locator('.incident', { hasText: 'deleted key 262152' });
+    await deleted.locator('.disclosure').click();
+    await deleted.getByRole('button', { name: 'This is normal here…' }).click();
+    const picker = window().page.locator('.quick-input-widget');
+    await picker.getByText('would silence nothing new').waitFor();
+    assert.equal(await picker.getByText('For 90 days').count(), 0);
+    await takePicture(window(), 'findings-normal-deleted');
+    await window().pick('Mark as reviewed…');
+    await picker.getByText('What did the review find?').waitFor();
+  });
+
   it('copies an incident as `audit --incident` prints it, below what could not be read', async () => {
     const files = sampleFiles();
     const cut = gzipSync(Object.values(files).join('')).subarray(0, 40);

@@ -1,5 +1,6 @@
 /** What "This is normal here" offers for an incident. */
 import * as l10n from '@vscode/l10n';
+import { actionsIn } from '../activity/tables/actionTable';
 import { allRowsOf } from '../detect/finding';
 import { formatName, formatSome } from '../../phrases';
 import { isRule, isSerious, type Rule } from '../rules/rule';
@@ -15,12 +16,17 @@ export interface ExceptionProposal {
   readonly rule: Rule;
   readonly where: Where;
   readonly sinceUsecs: number;
+  /** Whether it names only keys that are gone, so that it would silence nothing new. */
+  readonly isSpent?: boolean;
   /** If it is for a family: `tenant_*`, and the other accounts that match that. */
   readonly family?: { readonly label: string; readonly strangers: readonly string[] };
 }
 
 /** Columns that narrow an exception, so that it does not excuse another command or another wrapping key. */
 const circumstances = ['opcode', 'keyKind', 'role', 'wrappingKey'];
+
+/** A dialog cannot scroll, so only this many values of a column are named. */
+const maxListed = 60;
 
 /** Lists what can be excepted. Not log damage, nor a finding without a subject: that would silence its whole rule. */
 export function listExceptable({ findings }: Incident): readonly DescribedFinding[] {
@@ -46,7 +52,13 @@ export function proposeException({
   const columns = circumstances.filter((one) => one in (tableSchemas[rule.table]?.columns ?? {}));
   const how = buildWhere(plain.rows, columns, Infinity);
   const subject = buildSubjectWhere(plain, how.keyKind === 'session' ? undefined : Infinity);
-  return { rule, where: { ...subject, ...how }, sinceUsecs: startUsecsOf(plain.rows) };
+  const gone = actionsIn(plain.rows).filter(({ verb, key }) => verb === 'delete' || key?.ended);
+  return {
+    rule,
+    where: { ...subject, ...how },
+    sinceUsecs: startUsecsOf(plain.rows),
+    isSpent: 'key' in subject && gone.length === plain.rows.length,
+  };
 }
 
 /** `“A key was exported” for commands by escrow on key 7, 8 (CN_WRAP_KEY, wrapping key 9)` */
@@ -56,7 +68,11 @@ export function formatSilenced({ rule, where, family }: ExceptionProposal): stri
       .filter(([column]) => circumstances.includes(column) === isHow)
       .map(([column, values]) => {
         const isPlain = column === 'role' || values === family?.label;
-        const names = formatSome([values].flat() as string[], isPlain ? String : formatName);
+        const names = formatSome(
+          [values].flat() as string[],
+          isPlain ? String : formatName,
+          maxListed,
+        );
         const labelled: Record<string, string> = {
           by: l10n.t('commands by {0}', names),
           user: l10n.t('user {0}', names),

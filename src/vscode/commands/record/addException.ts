@@ -52,19 +52,21 @@ export const addException: CommandFactory = (context) => async (request?: RulesE
     );
   }
   await teamRules.read(); // a broken file is reported before anything is typed
-  if (Array.isArray(request)) {
-    const edit = await askForReviews(context, request);
+  const review = async (incidents: readonly Incident[]): Promise<boolean> => {
+    const edit = await askForReviews(context, incidents);
     return edit !== undefined && editRules(teamRules, edit);
-  }
+  };
+  if (Array.isArray(request)) return review(request);
   const isProblem = 'finding' in request;
   const chosen = await askForExceptions(context, isProblem ? offerOf(request.finding) : request);
   if (chosen === undefined) return false;
+  if ('toReview' in chosen) return review([chosen.toReview]);
   const { exceptions, summary } = chosen;
   if (!(await editRules(teamRules, (text) => exceptions.reduce(withException, text), isProblem)))
     return false;
   const offerUndo = async (): Promise<void> => {
     const undo = vscode.l10n.t('Undo');
-    if ((await vscode.window.showInformationMessage(withoutLinks(summary), undo)) === undo)
+    if ((await vscode.window.showInformationMessage(summary, undo)) === undo)
       await editRules(teamRules, (text) => exceptions.reduce(removeException, text));
   };
   void withErrorReporting(offerUndo, (error) => context.log.warn(String(error)))();

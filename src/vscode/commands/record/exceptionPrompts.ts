@@ -1,6 +1,6 @@
-/** The prompts for adding an exception: its duration and, optionally, its findings and a reason. */
+/** The prompts for adding an exception: its duration, optionally its findings and a reason, and what it covers. */
 import * as vscode from 'vscode';
-import { formatNames, formatSome } from '../../../cluster/phrases';
+import { formatNames } from '../../../cluster/phrases';
 import { withException, type WrittenException } from '../../../cluster/findings/rules/editRules';
 import { readRules } from '../../../cluster/findings/rules/readRules';
 import { distinct, firstOfEach } from '../../../cluster/series';
@@ -9,40 +9,76 @@ import {
   formatSilenced,
   type ExceptionProposal,
 } from '../../../cluster/findings/wording/proposedExceptions';
+import type { Incident } from '../../../cluster/findings/wording/incident';
 import { formatUtcDay } from '../../../log/time/moments';
 import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import { plainLabel } from '../../ui/plainLabel';
-import { askForAnswer, pickItem, pickItems } from '../../ui/prompts';
+import { askForAnswer, confirm, pickItem, pickItems } from '../../ui/prompts';
 import type { CommandContext } from '../context';
 import { readRulesText } from '../../problems/teamRules';
 
-/** @returns the exceptions, and a sentence on what they silence; undefined on Escape */
+type ExceptionAnswer =
+  | { readonly exceptions: readonly WrittenException[]; readonly summary: string }
+  | { readonly toReview: Incident };
+
+/** A dialog cannot scroll, so it lists only this many exceptions. */
+const maxListed = 12;
+
+/** @returns undefined on Escape */
 export async function askForExceptions(
   context: CommandContext,
   offer: ExceptionOffer,
   reason?: string,
-): Promise<{ exceptions: readonly WrittenException[]; summary: string } | undefined> {
+): Promise<ExceptionAnswer | undefined> {
+  const { findings, incident } = offer;
+  const isSpent =
+    findings.some(({ narrow }) => narrow.isSpent) &&
+    findings.every(({ narrow, isMinor }) => narrow.isSpent === true || isMinor);
+  const toReview = isSpent ? incident : undefined;
+  const review = {
+    label: vscode.l10n.t('Mark as reviewed…'),
+    detail: vscode.l10n.t('The exception would name only keys that no longer exist.'),
+    until: undefined,
+  };
   const own = vscode.l10n.t('Choose findings and give a reason…');
-  const label = offer.findings.length > 1 ? own : vscode.l10n.t('Give a reason…');
+  const label = findings.length > 1 ? own : vscode.l10n.t('Give a reason…');
   const more = reason === undefined ? [{ label, until: undefined }] : [];
-  const items = buildChoices(context, offer).then((choices) => [...choices, ...more]);
+  const items = buildChoices(context, offer).then((choices) =>
+    toReview === undefined
+      ? [...choices, ...more]
+      : [review, ...choices.filter(({ all }) => all.some(({ family }) => family))],
+  );
   const chosen = await pickItem(items, {
-    title: vscode.l10n.t('How long is this normal?'),
-    placeHolder: describeSilenced(offer.findings.map(({ narrow }) => narrow)),
+    title: toReview
+      ? vscode.l10n.t('An exception would silence nothing new')
+      : vscode.l10n.t('How long is this normal?'),
   });
   if (chosen === undefined) return undefined;
-  if (chosen.until === undefined) return askInDetail(context, offer);
+  if (chosen.until === undefined) return toReview ? { toReview } : askInDetail(context, offer);
   const { all, until } = chosen;
+  if (!(await confirmExceptions(all, until))) return undefined;
   const unexplained = vscode.l10n.t(
     'Marked as normal on {0}',
     formatUtcDay(msToUsecs(context.nowMs())),
   );
-  const summary = vscode.l10n.t(
-    'Normal through {0}. {1}. That includes related findings, such as a burst.',
-    until,
-    describeSilenced(all),
-  );
-  return { exceptions: buildExceptions(all, until, reason ?? unexplained), summary };
+  return {
+    exceptions: buildExceptions(all, until, reason ?? unexplained),
+    summary: vscode.l10n.t('Marked as normal through {0}.', until),
+  };
+}
+
+/** Says what exceptions cover, in a dialog, because a quick pick cuts off long lines. */
+function confirmExceptions(all: readonly ExceptionProposal[], until: string): Promise<boolean> {
+  const covered = distinct(all.map(formatSilenced));
+  const rest = covered.length - maxListed;
+  const lines = [
+    ...covered.slice(0, maxListed).map((one) => `• ${one}`),
+    ...(rest > 0 ? [vscode.l10n.t('And {0} more, which the rules file will list.', rest)] : []),
+    '',
+    vscode.l10n.t('That includes related findings, such as a burst.'),
+  ];
+  const question = vscode.l10n.t('Silence such findings through {0}?', until);
+  return confirm(question, lines.join('\n'), vscode.l10n.t('Silence'));
 }
 
 /** Builds the durations to offer, each with its exceptions. The first is the default. */
@@ -85,7 +121,7 @@ async function askInDetail(context: CommandContext, offer: ExceptionOffer) {
   const items = offer.findings.map((finding) => ({
     ...finding,
     label: plainLabel(finding.headline, 200),
-    detail: plainLabel(describeSilenced([finding.narrow]), 500),
+    detail: plainLabel(vscode.l10n.t('Silences {0}', formatSilenced(finding.narrow)), 500),
     picked: true,
   }));
   const title = vscode.l10n.t('Untick What Is Not Normal Here');
@@ -95,10 +131,6 @@ async function askInDetail(context: CommandContext, offer: ExceptionOffer) {
   const reason = await askForAnswer(vscode.l10n.t('Add an Exception'), question);
   if (reason === undefined) return undefined;
   return askForExceptions(context, { ...offer, findings }, reason);
-}
-
-function describeSilenced(all: readonly ExceptionProposal[]): string {
-  return vscode.l10n.t('Silences {0}', formatSome(distinct(all.map(formatSilenced)), String));
 }
 
 function buildExceptions(

@@ -55,6 +55,28 @@ function tenants(cluster: SimulatedCluster): readonly (readonly number[])[] {
   return keys;
 }
 
+describe('an exception for some keys', () => {
+  it('is spent if all of them are gone, whatever the finding is about', () => {
+    const isSpent = (id: string, deleted: number): boolean | undefined => {
+      const verdict = audit((cluster) => {
+        const keys = tenants(cluster)[5]!;
+        asUser(cluster, 'tenant_5', (client) => {
+          for (const key of keys) client.exportKey(key, keys[0]!);
+        });
+        cluster.pass(daySeconds);
+        asUser(cluster, 'tenant_5', (client) => {
+          for (const key of keys.slice(0, deleted)) client.deleteKey(key);
+        });
+      })();
+      return proposeException(findingOf(verdict, id, 'tenant_5')).isSpent;
+    };
+    assert.deepEqual(
+      [isSpent('key-deleted', 1), isSpent('key-exported', 1), isSpent('key-exported', 2)],
+      [true, false, true],
+    );
+  });
+});
+
 describe('an exception for a family of accounts', () => {
   it('covers the same command by any of its accounts, from the first such finding', () => {
     const auditWith = audit(tenants);
