@@ -12,7 +12,12 @@ import { printable } from '../../log/text/printable';
 import { formatUtc, formatUtcDay } from '../../log/time/moments';
 import { dayUsecs, msToUsecs } from '../../log/time/units';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
-import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
+import {
+  affectedLogOf,
+  parameterOf,
+  protectionCallName,
+  type TrailEvent,
+} from '../../log/trail/trailEvent';
 import type { GroupSettings } from '../../sources/model/logGroup';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 
@@ -31,7 +36,8 @@ export function observeLogSafety(
   isPart: boolean,
   fromUsecs = -Infinity,
 ): SourceCheck {
-  const { settings, streams, deletions, retentionChanges } = safety;
+  const { settings, streams, deletions, retentionChanges, protectionChanges } = safety;
+  const calls = [...deletions.value, ...retentionChanges.value, ...protectionChanges.value];
   const unlisted =
     settings.value === undefined ? l10n.t('The log group is not listed.') : undefined;
   const unloaded = isPart ? l10n.t('It needs the first events of each stream.') : undefined;
@@ -48,6 +54,7 @@ export function observeLogSafety(
     'stream-created-late': streams.unread ?? unloaded,
     'log-deleted': deletions.unread ?? tooOld,
     'retention-changed': retentionChanges.unread ?? tooOld,
+    'protection-turned-off': protectionChanges.unread ?? tooOld,
   };
   return {
     rules: Object.keys(reasons),
@@ -55,9 +62,8 @@ export function observeLogSafety(
       [
         ...findWeakSettings(safety),
         ...findLateStreams(safety, record),
-        ...deletions.value.map(describeDeletion),
-        ...retentionChanges.value.map((call) => describeRetentionChange(call, settings.value)),
-        ...observeSavedLogCalls(record, [...deletions.value, ...retentionChanges.value]),
+        ...calls.flatMap((call) => observeLogCall(call, settings.value) ?? []),
+        ...observeSavedLogCalls(record, calls),
       ].map(groupOfOne),
     notTested: Object.entries(reasons).flatMap(([rule, reason]) =>
       reason === undefined ? [] : { rule, reason: printable(reason, 1000) },
@@ -65,7 +71,7 @@ export function observeLogSafety(
   };
 }
 
-/** Reports deletions and changes of retention in saved CloudTrail files, except the `known` calls. */
+/** Reports the calls on the log group in saved CloudTrail files, except the `known` calls. */
 export function observeSavedLogCalls(
   { names }: ClusterRecord,
   known: readonly TrailEvent[] = [],
@@ -73,11 +79,20 @@ export function observeSavedLogCalls(
   const ids = new Set(known.map(({ id }) => id));
   const doubt = l10n.t('The logs do not name their cluster, so this may be about another one.');
   return (names.calls?.onLog ?? []).flatMap(({ event, isTied }) => {
-    const one = event.name.startsWith('DeleteLog')
-      ? describeDeletion(event)
-      : describeRetentionChange(event, undefined);
-    return ids.has(event.id) ? [] : isTied ? one : { ...one, sentence: `${one.sentence} ${doubt}` };
+    const one = ids.has(event.id) ? undefined : observeLogCall(event, undefined);
+    if (one === undefined) return [];
+    return isTied ? one : { ...one, sentence: `${one.sentence} ${doubt}` };
   });
+}
+
+function observeLogCall(
+  call: TrailEvent,
+  settings: GroupSettings | undefined,
+): Observation | undefined {
+  if (call.name === protectionCallName) return describeProtectionChange(call);
+  return call.name.startsWith('DeleteLog')
+    ? describeDeletion(call)
+    : describeRetentionChange(call, settings);
 }
 
 function* findWeakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<Observation> {
@@ -150,7 +165,31 @@ function describeDeletion(call: TrailEvent): Observation {
     rule: 'log-deleted',
     ...describeCall(call, headline),
     level: isRefused ? 'medium' : undefined,
+    guidance: isStoppedByProtection(call)
+      ? { advice: l10n.t('Ask the caller why, and check that deletion protection is still on.') }
+      : undefined,
   };
+}
+
+/**
+ * The console's CSV has only the error's code.
+ * Source: CloudWatch Logs User Guide, protecting-log-groups-from-deletion.
+ */
+function isStoppedByProtection({ rejection, errorMessage }: TrailEvent): boolean {
+  return errorMessage === undefined
+    ? rejection === 'ValidationException'
+    : /deletion protection/i.test(errorMessage);
+}
+
+/** Undefined unless the call shows that it sets the protection to false. */
+function describeProtectionChange(call: TrailEvent): Observation | undefined {
+  if (parameterOf(call, 'deletionProtectionEnabled')?.toLowerCase() !== 'false') return undefined;
+  const who = formatSender(call.who);
+  const headline =
+    call.rejection === undefined
+      ? l10n.t('{0} turned off the log group’s deletion protection', who)
+      : l10n.t('{0} tried to turn off the log group’s deletion protection', who);
+  return { rule: 'protection-turned-off', ...describeCall(call, headline) };
 }
 
 function describeRetentionChange(

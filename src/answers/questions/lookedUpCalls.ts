@@ -33,6 +33,7 @@ const trailRules = new Set<string>([
   ...callRules,
   'log-deleted',
   'retention-changed',
+  'protection-turned-off',
   'kms-material-left',
 ]);
 

@@ -8,6 +8,7 @@ import { observeSavedLogCalls } from './logSafety';
 const groupRules: readonly RuleId[] = [
   'log-deleted',
   'retention-changed',
+  'protection-turned-off',
   'stream-created-late',
   'short-retention',
   'no-deletion-protection',

@@ -3,6 +3,8 @@ import { hashRules, rulesInEffect } from '../../answers/questions/rulesHash';
 import type { Verdict } from '../../cluster/findings/verdict';
 import released from './releasedRules.json';
 
+type RulesInEffect = ReturnType<typeof rulesInEffect>;
+
 const wording = [
   'title',
   'description',
@@ -15,7 +17,10 @@ const wording = [
 
 /** Hashes the rules without their descriptive texts, so that rewording keeps a baseline valid. */
 export function hashRuleLogic(verdict: Verdict): string {
-  const { rules, defaults, exceptions, thresholds } = rulesInEffect(verdict);
+  return hashUnworded(rulesInEffect(verdict));
+}
+
+function hashUnworded({ rules, defaults, exceptions, thresholds }: RulesInEffect): string {
   const removal = Object.fromEntries(wording.map((name) => [name, null]));
   const unworded = (all: object) =>
     Object.fromEntries(Object.entries(all).map(([id, one]) => [id, applyPatch(one, removal)]));
@@ -23,14 +28,14 @@ export function hashRuleLogic(verdict: Verdict): string {
 }
 
 /**
- * Versions 0.3.0 and 0.4.0 hashed the wording too. `releasedRules.json` restores it, newest first:
- * whoever rewords a built-in rule or threshold keeps its former text there.
+ * The hashes that earlier versions gave the same rules. `releasedRules.json` restores their rules, newest first: it
+ * removes those that were added since, and has the former wording, which versions 0.3.0 and 0.4.0 hashed too.
  */
 export function releasedHashes(verdict: Verdict): readonly string[] {
-  let rules: unknown = rulesInEffect(verdict);
-  return Object.values(released).map((patch) => {
-    rules = applyPatch(rules, patch);
-    return hashRules(rules);
+  let rules = rulesInEffect(verdict);
+  return Object.values(released).flatMap((patch) => {
+    rules = applyPatch(rules, patch) as RulesInEffect;
+    return [hashUnworded(rules), hashRules(rules)];
   });
 }
 

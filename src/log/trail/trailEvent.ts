@@ -72,12 +72,20 @@ export function mayConcern({ targets }: TrailEvent, cluster: string): boolean {
   return clusters.length === 0 || clusters.includes(cluster);
 }
 
+export const protectionCallName = 'PutLogGroupDeletionProtection';
+
 const logsEventSource = 'logs.amazonaws.com';
 /** The calls that audit rules use, by source. */
 const auditedCalls = new Map<string | undefined, readonly string[]>([
   [
     logsEventSource,
-    ['DeleteLogGroup', 'DeleteLogStream', 'PutRetentionPolicy', 'DeleteRetentionPolicy'],
+    [
+      'DeleteLogGroup',
+      'DeleteLogStream',
+      'PutRetentionPolicy',
+      'DeleteRetentionPolicy',
+      protectionCallName,
+    ],
   ],
   [kmsEventSource, keyStoreCallNames],
   [shareEventSource, shareCallNames],
@@ -93,16 +101,20 @@ export function auditedName(record: JsonMembers): string | undefined {
 }
 
 /**
- * The log group and stream that a call deletes or sets the retention of. A call that IAM denies has
- * no parameters, only their ARN in its message.
+ * The log group and stream that a call deletes, protects or sets the retention of. A call that IAM
+ * denies has no parameters, only their ARN in its message.
  */
 export function affectedLogOf(
   call: TrailEvent,
 ): Record<'group' | 'stream', string | undefined> | undefined {
   if (call.source !== logsEventSource || !auditedCalls.get(logsEventSource)?.includes(call.name))
     return undefined;
-  const [, group, stream] =
-    /:log-group:([\w./#-]+)(?::log-stream:([^\s:*]+))?/.exec(call.errorMessage ?? '') ?? [];
+  // A name or an ARN. Source: CloudWatch Logs API Reference, PutLogGroupDeletionProtection.
+  const identifier = parameterOf(call, 'logGroupIdentifier');
+  const [, group = identifier, stream] =
+    /:log-group:([\w./#-]+)(?::log-stream:([^\s:*]+))?/.exec(
+      identifier ?? call.errorMessage ?? '',
+    ) ?? [];
   return {
     group: parameterOf(call, 'logGroupName') ?? group,
     stream: parameterOf(call, 'logStreamName') ?? stream,

@@ -8,7 +8,7 @@ import {
   retentionCallNames,
   retentionPolicyOf,
 } from '../../log/trail/retentionCall';
-import { affectedLogOf, type TrailEvent } from '../../log/trail/trailEvent';
+import { affectedLogOf, protectionCallName, type TrailEvent } from '../../log/trail/trailEvent';
 import { parseTrailEvents } from '../../log/trail/trailRecords';
 import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
 import { HumanError } from '../humanError';
@@ -40,6 +40,7 @@ export interface GroupSafety {
   /** Calls on this log group in CloudTrail's event history. */
   readonly deletions: CallResult<readonly TrailEvent[]>;
   readonly retentionChanges: CallResult<readonly TrailEvent[]>;
+  readonly protectionChanges: CallResult<readonly TrailEvent[]>;
   /** Calls on the HSMs and backups of all clusters in the region. */
   readonly clusterCalls: CallResult<readonly TrailEvent[]>;
   /** Calls of AWS KMS on the keys in this cluster; undefined if they were not asked for. */
@@ -133,7 +134,12 @@ async function lookUpCalls(
   health: Pick<HealthSource, 'trail' | 'facts'>,
   signal: AbortSignal | undefined,
   skipReason: string | undefined,
-): Promise<Pick<GroupSafety, 'deletions' | 'retentionChanges' | 'keyStore' | 'clusterCalls'>> {
+): Promise<
+  Pick<
+    GroupSafety,
+    'deletions' | 'retentionChanges' | 'protectionChanges' | 'keyStore' | 'clusterCalls'
+  >
+> {
   const logGroup = logGroupNameOf(cluster.logGroup);
   const isOwn = (call: TrailEvent): boolean =>
     call.keyStore?.cluster === clusterId({ logGroup }) ||
@@ -187,6 +193,7 @@ async function lookUpCalls(
   };
   const deletions = await lookUp('DeleteLogStream', 'DeleteLogGroup');
   const retentionChanges = await lookUp(...retentionCallNames);
+  const protectionChanges = await lookUp(protectionCallName);
   // Look these up by name: a lookup by event source would return mostly cryptographic calls.
   const keyStore = hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined;
   const clusterCalls = await onClusters();
@@ -195,6 +202,7 @@ async function lookUpCalls(
   return {
     deletions: { ...deletions, ...doubt },
     retentionChanges: { ...retentionChanges, ...doubt },
+    protectionChanges: { ...protectionChanges, ...doubt },
     keyStore: keyStore && { ...keyStore, ...doubt },
     clusterCalls: { ...clusterCalls, ...doubt },
   };

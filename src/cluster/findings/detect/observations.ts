@@ -45,7 +45,7 @@ export interface ObservationGroup<Item extends ObservedItem = ObservedItem> {
 /** A group with one member, and its printable text. */
 export type Observation = ObservedItem &
   Pick<ObservationGroup, 'rule' | 'why' | 'level'> &
-  Pick<Wording, 'headline' | 'sentence'>;
+  Pick<Wording, 'headline' | 'sentence' | 'guidance'>;
 
 /** The result of checking one source outside the events, such as CloudTrail. */
 export interface SourceCheck {
@@ -106,8 +106,8 @@ export function reportObservations(
 }
 
 export function groupOfOne(observation: Observation): ObservationGroup {
-  const { rule, why, level, headline, sentence } = observation;
-  const describe = () => ({ headline, sentence });
+  const { rule, why, level, headline, sentence, guidance } = observation;
+  const describe = () => ({ headline, sentence, guidance });
   return { rule, why, level, members: [observation], sure: 'recorded', describe };
 }
 

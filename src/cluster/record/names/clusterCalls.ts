@@ -26,7 +26,7 @@ export function hsmId({ name }: Pick<Hsm, 'name'>): string | undefined {
 export class ClusterCalls {
   /** In time order, each once. Those that are known to be about another cluster are left out. */
   readonly all: readonly ClusterCall[];
-  /** The calls that delete the cluster's log or set its retention. */
+  /** The calls that delete the cluster's log or set its retention or protection. */
   readonly onLog: readonly Pick<ClusterCall, 'event' | 'isTied'>[];
   readonly sources: readonly (NamedListing & { readonly calls: CallListing })[];
   private readonly byHsm: ReadonlyMap<string, readonly ClusterCall[]>;

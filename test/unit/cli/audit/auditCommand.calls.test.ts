@@ -458,6 +458,9 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       ),
       trailCall(5, 'PutRetentionPolicy', { logGroupName, retentionInDays: 1 }, {}, logs),
       trailCall(6, 'DeleteLogGroup', { logGroupName: '/aws/lambda/x' }, {}, logs),
+      ...[true, false].map((deletionProtectionEnabled, at) =>
+        trailCall(7 + at, 'PutLogGroupDeletionProtection', { logGroupIdentifier: logGroupName, deletionProtectionEnabled }, {}, logs),
+      ),
     ];
     const otherClusterCall = trailCall(
       6,
@@ -466,11 +469,12 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       {},
       logs,
     );
-    const rules = /^(log-deleted|retention-changed)/;
+    const rules = /^(log-deleted|retention-changed|protection-turned-off)/;
     assert.deepEqual((await auditCalls([...calls, otherClusterCall])).findingsOf(rules), [
       `high: mallory deleted the log stream ${first} (DeleteLogStream from 192.0.2.1).`,
       'medium: mallory set the log group’s retention to 1 day (PutRetentionPolicy from 192.0.2.1).',
       `medium: mallory tried to delete the log stream ${second} (DeleteLogStream from 192.0.2.1: AccessDenied).`,
+      'medium: mallory turned off the log group’s deletion protection (PutLogGroupDeletionProtection from 192.0.2.1).',
     ]);
     assert.match(
       (await auditCalls([otherClusterCall], steadyCluster, '')).findingsOf(rules).join(),

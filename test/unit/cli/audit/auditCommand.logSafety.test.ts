@@ -8,7 +8,7 @@ import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 import type { Content } from '../fakeIo';
 
 const logGroup = '/aws/cloudhsm/cluster-safetytest2';
-const rules = /retention|deletion-protection|created-late|log-deleted/;
+const rules = /retention|protection|created-late|log-deleted/;
 
 describe('the audit of a log group’s protection', () => {
   let endpoint: Endpoint;
@@ -70,11 +70,48 @@ describe('the audit of a log group’s protection', () => {
     );
   });
 
+  it('reports only the calls that set this log group’s deletion protection to false @slow', async () => {
+    const arn = `arn:aws:logs:eu-west-3:111122223333:log-group:${logGroup}`;
+    const protect = (logGroupIdentifier: string, isOn: boolean, more?: object): void =>
+      call(
+        'PutLogGroupDeletionProtection',
+        { logGroupName: undefined, logGroupIdentifier, deletionProtectionEnabled: isOn },
+        more,
+      );
+    for (const identifier of [logGroup, arn, `${arn}:*`, `${arn}-old`]) protect(identifier, false);
+    protect(logGroup, true);
+    protect(logGroup, false, { errorCode: 'OperationAbortedException' });
+    const errorMessage = `Not authorized on resource: ${arn}`;
+    protect(logGroup, false, { requestParameters: null, errorCode: 'AccessDenied', errorMessage });
+    const { findings } = await auditSafety();
+    assert.deepEqual(
+      findings.flatMap((line) => /^(.*mallory .*) \(Put/.exec(line)?.[1] ?? []),
+      [
+        'medium: mallory tried to turn off the log group’s deletion protection',
+        ...new Array<string>(3).fill(
+          'medium: mallory turned off the log group’s deletion protection',
+        ),
+      ],
+    );
+  });
+
+  for (const [errorCode, errorMessage, isAdvised] of [
+    ['ValidationException', 'Cannot delete log group with deletion protection enabled.', false],
+    ['ValidationException', undefined, false],
+    ['AccessDenied', 'Not authorized.', true],
+  ] as const)
+    it(`${isAdvised ? 'advises' : 'does not advise'} deletion protection after ${errorMessage ?? errorCode} @slow`, async () => {
+      call('DeleteLogGroup', {}, { errorCode, errorMessage });
+      const { stdout } = await audit([]);
+      assert.match(stdout, /mallory tried to delete the log group/);
+      assert.equal(stdout.includes('and turn on deletion protection'), isAdvised);
+    });
+
   it('tests for deletions only within CloudTrail’s 90 days @slow', async () => {
     const { notTested } = await auditSafety();
     assert.deepEqual(
       notTested.map((line) => line.replace(/: .*only the last 90 days\. Calls before 20.*/, '')),
-      ['log-deleted', 'retention-changed'],
+      ['log-deleted', 'retention-changed', 'protection-turned-off'],
     );
     const usecs = BigInt(Date.now()) * 1000n;
     const last = first!.events.at(-1)!;
@@ -189,6 +226,7 @@ describe('the audit of a log group’s protection', () => {
         'no-deletion-protection: logs:DescribeLogGroups',
         'log-deleted: cloudtrail:LookupEvents',
         'retention-changed: cloudtrail:LookupEvents',
+        'protection-turned-off: cloudtrail:LookupEvents',
       ],
     );
   });

@@ -144,12 +144,12 @@ describe('a routine that looks rare once its first day has expired @slow', () =>
     assert.equal(await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Own', 'eve') }), 1);
   });
 
-  for (const version of ['0.3.0', '0.4.0']) {
-    it(`is not new to a baseline from ${version}, whose rules were worded differently`, async () => {
+  for (const version of ['0.3.0', '0.4.0', '0.7.0']) {
+    it(`is not new to a baseline from ${version}, which had fewer rules or worded them differently`, async () => {
       const file = `test/fixtures/released/rareRoutine-${version}.sarif.gz`;
       const baseline = gunzipSync(readFileSync(file)).toString();
       const code = await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Own') });
-      assert.equal(code, 0, 'Keep the former text of a changed rule in releasedRules.json.');
+      assert.equal(code, 0, 'Record a new or reworded rule in releasedRules.json.');
       assert.equal(await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Own', 'eve') }), 1);
     });
   }
