@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { Retention } from '../../cluster/checkpoints/retention';
+import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import { OrderedFetch } from '../../sources/fetch/orderedFetch';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
@@ -24,6 +25,7 @@ export function uncachedGroup(
     name: cluster.name,
     isSingleUse: true,
     retention: () => fetchGroupRetention(source, cluster, warn),
+    hsms: () => fetchClusterHsms(source, cluster, signal),
     async *batches() {
       const streams = await listAllStreams(source, cluster, signal);
       const fetched = new OrderedFetch({ source, streams, range: allTime, signal });
@@ -31,6 +33,16 @@ export function uncachedGroup(
       if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
     },
   };
+}
+
+/** Asks CloudHSM for a cluster's HSMs; undefined if it does not list the cluster. */
+export async function fetchClusterHsms(
+  source: LogSource,
+  cluster: Cluster,
+  signal?: AbortSignal,
+): Promise<readonly ListedHsm[] | undefined> {
+  const health = await source.health?.();
+  return (await health?.facts(cluster, signal))?.hsms;
 }
 
 /** Asks AWS for a log group's retention. A failed call is reported, and gives undefined. */

@@ -30,10 +30,11 @@ const bootColumn = 2;
 
 /** schemas/verify-1.schema.json */
 export function* formatVerificationJson(
-  { result, cluster, saved, sinceMs, untilMs, expiry, events, ranges }: Verification,
+  { result, cluster, saved, sinceMs, untilMs, expiry, events, ranges, whyEmpty }: Verification,
   name: string,
   notes: readonly Note[],
 ): Iterable<string> {
+  const remarks = laterDays(untilMs).concat(whyEmpty ?? []);
   const head = jsonString({
     v: 1,
     result,
@@ -50,7 +51,7 @@ export function* formatVerificationJson(
         ? { days: expiry.days, before: isoTime(expiry.before) }
         : undefined,
     events,
-    notes: [...notes, ...laterDays(untilMs).map((sentence) => ({ code: 'skipped', sentence }))],
+    notes: [...notes, ...remarks.map((sentence) => ({ code: 'skipped', sentence }))],
   });
   yield `${head.slice(0, -1)},"ranges":[`;
   for (const [at, range] of ranges.entries()) yield `${at > 0 ? ',' : ''}\n${rangeJson(range)}`;
@@ -223,7 +224,8 @@ export function formatVerifyResult(
   name: string,
   nowMs: number,
 ): string {
-  const { result, saved, untilMs } = verification;
+  const { result, saved, untilMs, whyEmpty } = verification;
+  if (whyEmpty !== undefined) return whyEmpty;
   const reference =
     saved === undefined
       ? formatFileName(name)

@@ -15,6 +15,8 @@ import { settleMs } from '../../sources/cache/streamCache';
 import type { Batch } from '../input/eventBatch';
 import type { ExpiringLog } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
+import { isUnread } from '../input/note';
+import { explainEmptyGroup } from './emptyGroup';
 import {
   assertOneCluster,
   fetchGroupExpiry,
@@ -52,6 +54,8 @@ export interface Verification extends GroupExpiry {
   readonly untilMs: number | undefined;
   readonly events: Readonly<Record<RangeVerdict, number>>;
   readonly ranges: readonly ComparedRange[];
+  /** The conclusion, if a log group is empty and all events of the checkpoint have expired. */
+  readonly whyEmpty?: string | undefined;
 }
 
 /** The start of the UTC day. Both in Unix ms. */
@@ -76,10 +80,26 @@ export async function verifyLogs(
         ? against.checkpoint
         : await readGroupedLogs(against.files, against.notes, spill, onBatch);
     const logs = await readGroupedLogs(files, notes, spill, onBatch);
-    return await verifyGroupedLogs({ reference, logs, files }, request);
+    const verification = await verifyGroupedLogs({ reference, logs, files }, request);
+    const isEmpty = logs.boots.length + logs.untimed === 0 && !notes.all.some(isUnread);
+    return isEmpty ? await judgeEmptyLogs(verification, files) : verification;
   } finally {
     spill.close();
   }
+}
+
+/** A period without events never passes: the nightly job then compares the whole log. */
+async function judgeEmptyLogs(
+  verification: Verification,
+  [group, ...others]: readonly ExpiringLog[],
+): Promise<Verification> {
+  const { saved, sinceMs, untilMs, ranges } = verification;
+  const isWhole = (sinceMs ?? untilMs) === undefined && others.length === 0;
+  if (!saved || !group || !isWhole || ranges.some(({ verdict }) => verdict !== 'expired'))
+    return verification;
+  const empty = await explainEmptyGroup(group, saved.checkpoint);
+  const result = empty?.isExpected ? 'unchanged' : verification.result;
+  return { ...verification, result, whyEmpty: empty?.sentence };
 }
 
 interface Sides {

@@ -14,7 +14,11 @@ import { allTime } from '../../sources/model/timeRange';
 import { type MsRange, usecsToMs } from '../../log/time/units';
 import { archiveNotes, findExpiredTimes } from '../../answers/input/archiveNotes';
 import type { Note } from '../../answers/input/note';
-import { type ExpiringLog, fetchGroupRetention } from '../../answers/input/groupLog';
+import {
+  type ExpiringLog,
+  fetchClusterHsms,
+  fetchGroupRetention,
+} from '../../answers/input/groupLog';
 import { UnfetchedParts } from '../../answers/input/inputErrors';
 import { type CommandArgs, stringValue } from '../command';
 import { type Io, printNote } from '../io';
@@ -75,10 +79,7 @@ export function openGroupLog(
           )
         : [],
     notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
-    async hsms() {
-      const health = await source?.health?.();
-      return (await health?.facts(parseGroupOperand(name)))?.hsms;
-    },
+    hsms: async () => source && fetchClusterHsms(source, parseGroupOperand(name)),
     safety: async (hasKeyStore) =>
       source && readGroupSafety(source, parseGroupOperand(name), hasKeyStore, undefined, asksTrail),
     retention: async () =>

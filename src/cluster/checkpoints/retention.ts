@@ -35,6 +35,13 @@ export function computeExpiry(
   };
 }
 
+/** Whether all events of a checkpoint have expired by the retention that it recorded. */
+export function hasExpiredAsRecorded({ expiry, boots }: Checkpoint, nowMs: number): boolean {
+  if (expiry === undefined) return false;
+  const before = msToUsecs(Math.max(expiry.before, nowMs - expiry.days * dayMs));
+  return boots.every(({ blocks }) => blocks.every(({ to }) => to < before));
+}
+
 /** Says that the period has become shorter, unless it is still a year and no event is lost by it. */
 export function describeShortening(
   { expiry: saved, boots }: Checkpoint,

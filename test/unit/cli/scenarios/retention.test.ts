@@ -128,6 +128,62 @@ describe('a log group whose events expire @slow', () => {
       assert.equal((await nextCheckpoint(stdout)).code, 0);
     });
 
+    describe('once it is empty', () => {
+      const hsms = [{ HsmId: hsm, State: 'ACTIVE' }];
+      let saved: string;
+      beforeEach(async () => {
+        saved = backdate(await firstCheckpoint(dailyEvents(40, 35), 30), 10);
+        setStream([], 30);
+      });
+
+      it('passes night after night if the cluster has no HSM, and says that nothing was compared', async () => {
+        for (const _night of [1, 2]) {
+          const { code, stdout } = await verify(saved);
+          assert.equal(code, 0);
+          assert.match(stdout, /^Nothing was compared: .* the cluster has no HSM\.$/m);
+          assert.doesNotMatch(stdout, /Verified/);
+          saved = (await nextCheckpoint(saved)).stdout;
+        }
+        const json = await run(['verify', '--against', 'saved', '--format', 'json'], saved);
+        assert.deepEqual(schemaFaults('verify', json.stdout), []);
+        assert.match(json.stdout, /"result":"unchanged".*Nothing was compared/);
+      });
+
+      for (const [what, change, reason] of [
+        [
+          'the cluster has an HSM',
+          () => Object.assign(endpoint.surroundings.clusters[0]!, { Hsms: hsms }),
+          /The cluster has an HSM/,
+        ],
+        ['the cluster is not listed', () => endpoint.surroundings.clusters.pop(), /does not list/],
+        [
+          'its HSMs cannot be listed',
+          () => endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' }),
+          /not known whether .*cloudhsm:DescribeClusters/,
+        ],
+      ] as const)
+        it(`exits with 2 if ${what}, and says that delivery may be cut off`, async () => {
+          change();
+          const { code, stdout } = await verify(saved);
+          assert.equal(code, 2);
+          assert.match(stdout, /delivery of events may be cut off/);
+          assert.match(stdout, reason);
+        });
+
+      it('exits with 2 for a period, or for the checkpoint of another cluster', async () => {
+        const period = await run(['verify', '--against', 'saved', '--since', '60d'], saved);
+        const other = await verify(saved.replace('2kzrxm4nwde', 'abcdefghijk'));
+        assert.deepEqual([period.code, other.code], [2, 2]);
+        assert.match(other.stderr, /Use one of the same cluster/);
+      });
+
+      it('exits with 2 if the events have expired only by a shorter retention', async () => {
+        saved = await firstCheckpoint(dailyEvents(20, 10), 30);
+        setStream([], 1);
+        assert.equal((await verify(saved)).code, 2);
+      });
+    });
+
     it('passes a retention shortened to a year or more if no event is lost', async () => {
       const saved = await firstCheckpoint(dailyEvents(100));
       setStream(dailyEvents(100), 400);
