@@ -459,7 +459,13 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       trailCall(5, 'PutRetentionPolicy', { logGroupName, retentionInDays: 1 }, {}, logs),
       trailCall(6, 'DeleteLogGroup', { logGroupName: '/aws/lambda/x' }, {}, logs),
       ...[true, false].map((deletionProtectionEnabled, at) =>
-        trailCall(7 + at, 'PutLogGroupDeletionProtection', { logGroupIdentifier: logGroupName, deletionProtectionEnabled }, {}, logs),
+        trailCall(
+          7 + at,
+          'PutLogGroupDeletionProtection',
+          { logGroupIdentifier: logGroupName, deletionProtectionEnabled },
+          {},
+          logs,
+        ),
       ),
     ];
     const otherClusterCall = trailCall(

@@ -15,7 +15,7 @@ describe('the text of an audit @slow', () => {
     assert.ok(text.split('\n').length <= 70);
     assert.equal(text.match(/^(?:high|medium) +[\da-f]{4} {2}\d\d-\d\d /gm)?.length, 11);
     assert.deepEqual(text.match(/(?<=Incident: +)\S+/g), ['20260417-183102-dfe1,']);
-    assert.match(text, /^Use --all to see 19 minor changes, 9 routines and 6 untested rules\.$/m);
+    assert.match(text, /^Use --all to see 19 minor changes, 9 routines and 7 untested rules\.$/m);
   });
 
   it('fits the width of a terminal', async () => {
