@@ -131,7 +131,7 @@ describe('the failures of a raw log', () => {
     await window().goToLine(lineOfRow(30));
     await status('6 failed').waitFor();
     await window().openFile('quiet.log');
-    await lens('none failed').waitFor();
+    await window().page.locator('.codelens-decoration', { hasText: 'none failed' }).waitFor();
     await status('failed').waitFor({ state: 'hidden' });
   });
 
