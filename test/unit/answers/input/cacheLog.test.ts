@@ -173,6 +173,24 @@ describe('a cache as an input', () => {
     assert.deepEqual(stdout.match(/not-audited-\w+/g), ['not-audited-dce9947f']);
   });
 
+  it('fails a medium gate for a deleted stream without an end marker, until that is reviewed', async () => {
+    addFixture('cache-0.7.0');
+    const [marker = ''] = files(/-unexpired$/);
+    fs.renameSync(marker, marker.replace(/unexpired$/, 'unended'));
+    const audit = (...args: readonly string[]) =>
+      runOnDisk(['audit', path.join(folder.path, cacheFolder), '--fail-on', ...args]);
+    const { code, stdout } = await audit('medium');
+    const review = {
+      incident: /not-audited-\w+/.exec(stdout)![0],
+      through: new Date(),
+      reason: 'Planned',
+    };
+    const rules = path.join(folder.path, 'rules.json');
+    fs.writeFileSync(rules, JSON.stringify({ reviews: [review] }));
+    const others = [await audit('high'), await audit('medium', '--rules', rules)];
+    assert.deepEqual([code, ...others.map((one) => one.code)], [1, 0, 0]);
+  });
+
   it('refuses to be verified against itself under another path', async () => {
     addFixture('cache-0.4.0');
     const other = path.relative(process.cwd(), folder.path);
