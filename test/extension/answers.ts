@@ -11,6 +11,24 @@ export function stubPrompt(
   set((...args: never[]) => Promise.resolve(respond(...args)));
 }
 
+/**
+ * Agrees to every modal question, and leaves other warnings as they are.
+ * @returns the details of the questions, as they are asked
+ */
+export function acceptQuestions(): readonly string[] {
+  const details: string[] = [];
+  const warn = vscode.window.showWarningMessage;
+  stubPrompt(
+    'showWarningMessage',
+    (text: string, options?: vscode.MessageOptions, yes?: string) => {
+      if (options?.modal !== true) return warn(text);
+      details.push(options.detail ?? '');
+      return yes;
+    },
+  );
+  return details;
+}
+
 const undo: (() => void)[] = [];
 
 export function restorePrompts(): void {

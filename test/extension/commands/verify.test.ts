@@ -8,7 +8,7 @@ import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { projectRoot } from '../../host/projectPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
-import { stubPrompt, restorePrompts } from '../answers';
+import { acceptQuestions, stubPrompt, restorePrompts } from '../answers';
 import { auditLog, certificateText, loginOf, someTimeUsecs } from '../auditTexts';
 import {
   activateExtension,
@@ -54,6 +54,7 @@ describe('Verify Logs…', () => {
         name,
         (message: string) => void notifications.push(`${name.slice(4, -7)}: ${message}`),
       );
+    acceptQuestions();
   });
   afterEach(async () => {
     restorePrompts();

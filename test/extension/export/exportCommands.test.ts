@@ -1,13 +1,14 @@
 import * as assert from 'node:assert/strict';
 import { readdir, readFile, utimes, writeFile } from 'node:fs/promises';
 import * as vscode from 'vscode';
+import { formatEventCount } from '../../../src/log/text/quantities';
 import { readRawSource } from '../../../src/vscode/commands/export/rawSource';
 import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
 import { clusterUri } from '../../../src/vscode/addresses/explorerAddress';
 import type { EvidenceManifest } from '../../../src/vscode/export/manifest';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
-import { stubPrompt, restorePrompts } from '../answers';
+import { acceptQuestions, stubPrompt, restorePrompts } from '../answers';
 import { auditLog, loginOf, someTimeUsecs } from '../auditTexts';
 import {
   activateExtension,
@@ -63,8 +64,10 @@ describe('exporting', () => {
       { name: connection, region: 'us-east-1', endpoint: endpoint.url },
     ]);
   });
+  let questions: readonly string[];
   beforeEach(async () => {
     stubPrompt('showInformationMessage', () => undefined);
+    questions = acceptQuestions();
     folder = vscode.Uri.joinPath(await writeWorkspaceFile(`export/${Date.now()}/x`, ''), '..');
   });
   afterEach(async () => {
@@ -142,6 +145,19 @@ describe('exporting', () => {
     const [source] = manifest?.sources ?? [];
     assert.deepEqual([source?.whole, source?.complete, source?.events], [true, true, count]);
     assert.deepEqual([manifest?.filter, manifest?.decoded.events], ['user:bob', count / 2]);
+    const [chosen, all] = [count / 2, count].map(formatEventCount);
+    assert.ok(questions.at(-1)?.includes(`The ${chosen} that you chose`), questions.at(-1));
+    assert.ok(questions.at(-1)?.includes(`unfiltered, with all ${all}\n• A report on all`));
+  });
+
+  it('writes no evidence if the user declines what it would hold', async () => {
+    await vscode.window.showTextDocument(streamUri({ connection, logGroup, stream }));
+    stubPrompt('showWarningMessage', () => undefined);
+    stubPrompt('showOpenDialog', () => [folder]);
+    await vscode.commands.executeCommand('cloudhsm.exportEvidence');
+    assert.deepEqual(await vscode.workspace.fs.readDirectory(folder), [
+      ['x', vscode.FileType.File],
+    ]);
   });
 
   it('writes a report on a chosen period of the active log', async () => {

@@ -9,7 +9,7 @@ import type { ExceptionOffer } from '../../../src/cluster/findings/widerExceptio
 import { problemCode } from '../../../src/vscode/problems/problemSource';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { userList } from '../../fixtures/listings';
-import { stubPrompt, restorePrompts } from '../answers';
+import { acceptQuestions, stubPrompt, restorePrompts } from '../answers';
 import {
   activeEditor,
   closeEditors,
@@ -166,6 +166,7 @@ describe('the audit of open logs', () => {
     );
     await vscode.window.showTextDocument(first);
     await executeCommand('cloudhsm.writeAuditReport');
+    acceptQuestions();
     await executeCommand('cloudhsm.exportEvidence');
     const reports = (await readdir(folder.fsPath, { recursive: true })).filter((name) =>
       name.endsWith('.html'),

@@ -6,7 +6,7 @@ import { zipOf } from '../../fixtures/archives';
 import { skip } from '../../host/skips';
 import { projectRoot } from '../../host/projectPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
-import { stubPrompt, restorePrompts } from '../answers';
+import { acceptQuestions, stubPrompt, restorePrompts } from '../answers';
 import { auditLog, auditText } from '../auditTexts';
 import { closeEditors, writeWorkspaceFile, until } from '../openDocuments';
 
@@ -59,6 +59,7 @@ describe('a cache in the explorer', () => {
     await vscode.commands.executeCommand('cloudhsm.exploreFiles', cache);
     stubPrompt('showErrorMessage', () => undefined); // until it is read
     stubPrompt('showInformationMessage', () => undefined);
+    acceptQuestions();
     stubPrompt('showOpenDialog', () => [parent]);
     await until('it is exported', async () => {
       await vscode.commands.executeCommand('cloudhsm.exportEvidence');

@@ -16,7 +16,7 @@ import { toSearch } from '../../fixtures/filters';
 import { sampleTexts } from '../../../generators/sample/sampleTexts';
 import { withRelativePaths } from '../../host/windowsPaths';
 import { runOnDisk } from '../../unit/cli/fakeIo';
-import { stubPrompt, restorePrompts } from '../answers';
+import { acceptQuestions, stubPrompt, restorePrompts } from '../answers';
 import {
   activeEditor,
   closeEditors,
@@ -184,6 +184,7 @@ describe('the command line and the editor', () => {
     await vscode.commands.executeCommand('vscode.open', logsUri([archive]));
     stubPrompt('showErrorMessage', () => undefined); // until it is read
     stubPrompt('showInformationMessage', () => undefined);
+    acceptQuestions();
     stubPrompt('showOpenDialog', () => [parent]);
     await until('it is exported', async () => {
       await vscode.commands.executeCommand('cloudhsm.exportEvidence');

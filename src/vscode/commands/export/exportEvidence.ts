@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet/logSet';
+import { describeEvidence } from '../../export/evidenceContents';
 import { buildEvidenceFiles } from '../../export/evidenceFiles';
 import { hostSlicing } from '../../../log/collections/slices';
 import { baseName } from '../../addresses/tabName';
@@ -13,7 +14,7 @@ import { withCancellableProgress } from '../../ui/progress';
 import { readSourceSafety } from '../record/sourceSafety';
 import { readRawSources } from './rawSource';
 import { findOpenDocument } from '../../platform/openTexts';
-import { pickFiles } from '../../ui/prompts';
+import { confirm, pickFiles, withFocus } from '../../ui/prompts';
 
 /** Writes the raw logs, their decoded events, a manifest and checksums to a new folder. */
 export const exportEvidence: CommandFactory = (context) => async () => {
@@ -29,6 +30,9 @@ export const exportEvidence: CommandFactory = (context) => async () => {
   const rules = await context.teamRules.read();
   const choice = await askForExportChoice(chosen, context.nowMs());
   if (choice === undefined) return;
+  const question = vscode.l10n.t('Export this evidence?');
+  const yes = vscode.l10n.t('Choose a Folder…');
+  if (!(await withFocus(() => confirm(question, describeEvidence(choice.list), yes)))) return;
   const { sources } = choice.list;
   const folder = await askForFolder(proposeFolder(chosen.address.sources[0]));
   if (folder === undefined) return;
