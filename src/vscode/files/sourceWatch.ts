@@ -1,5 +1,10 @@
+import * as fs from 'node:fs';
+import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { getOrAdd } from '../../log/collections/maps';
+
+/** How often a file behind a link is checked for changes. */
+const linkPollMs = 500;
 
 /**
  * Watches the source files of decoded views. Document events are not enough: VS Code drops
@@ -35,6 +40,8 @@ export function watchFile(
   changed: () => void,
   { orDeleted = false } = {},
 ): vscode.Disposable {
+  if (file.scheme === 'file' && isBehindLink(file.fsPath))
+    return pollFile(file.fsPath, changed, orDeleted);
   // Watch the whole folder: the file name may contain glob characters.
   const pattern = new vscode.RelativePattern(vscode.Uri.joinPath(file, '..'), '*');
   const watcher = vscode.workspace.createFileSystemWatcher(pattern, false, false, !orDeleted);
@@ -47,4 +54,25 @@ export function watchFile(
     watcher.onDidCreate(onFileEvent),
     watcher.onDidDelete(onFileEvent),
   );
+}
+
+/** Whether the file, or any folder above it, is a symbolic link. VS Code's watchers do not follow those. */
+function isBehindLink(file: string): boolean {
+  const parent = path.dirname(file);
+  if (parent === file) return false;
+  try {
+    return fs.lstatSync(file).isSymbolicLink() || isBehindLink(parent);
+  } catch {
+    return isBehindLink(parent); // it may be created later
+  }
+}
+
+/** Unlike a watcher on the link's target, this also notices when the link is pointed elsewhere. */
+function pollFile(file: string, changed: () => void, orDeleted: boolean): vscode.Disposable {
+  const onChange = (now: fs.Stats, before: fs.Stats): void => {
+    // A missing file has only zeros.
+    if (now.nlink > 0 || (orDeleted && before.nlink > 0)) changed();
+  };
+  fs.watchFile(file, { interval: linkPollMs, persistent: false }, onChange);
+  return new vscode.Disposable(() => fs.unwatchFile(file, onChange));
 }
