@@ -181,9 +181,9 @@ describe('the tab of a stream', () => {
     await until('the live tail is open', () => endpoint.live.count === 1);
     seed(labHsm(1), entries.slice(8));
     await explorer.waitForCoverage(/^10 events/);
-    await explorer.row(/^New since .*\d\d:\d\d$/).waitFor();
+    await explorer.row(/^↑ New since .*\d\d:\d\d$/).waitFor();
     const rows = await explorer.page.locator('.rows .row:not(.day)').allInnerTexts();
-    assert.match(rows.join('|'), /^[^|×]*Logged out\|[^|×]*Logged in\|New since[^|]*\|[^|]*4×/);
+    assert.match(rows.join('|'), /^[^|×]*Logged out\|[^|×]*Logged in\|↑ New since[^|]*\|[^|]*4×/);
     await assertAccessible(explorer.page);
     await takePicture(window(), 'stream-live');
   });

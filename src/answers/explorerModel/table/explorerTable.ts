@@ -73,7 +73,7 @@ export class ExplorerTable {
             },
           ]);
     if (folds.length > 0) edges.push(...buildKeyNotes(facts, search));
-    const divider = state.arrivals && buildArrivalsLine(this.merged, state.arrivals, format);
+    const divider = state.arrivals && buildArrivalsLine(this.merged, state.arrivals, order, format);
     if (divider !== undefined) edges.push(divider);
     const sizes = new Map<number, number>();
     for (const key of open) {
@@ -248,19 +248,21 @@ export class ExplorerTable {
   }
 }
 
-/** The line between the arrivals and the earlier events; undefined if the table has no arrivals. */
+/** The line between the earlier events and the arrivals, at which it points; undefined if the table has none. */
 function buildArrivalsLine(
   folds: TimedFolds,
   { sinceUsecs, fromUsecs }: Arrivals,
+  order: Overview['order'],
   format: TimeFormatter,
 ): InsertedLine | undefined {
   const first = partitionPoint(folds.length, (fold) => folds.usecsOf(fold) < fromUsecs);
   if (first === folds.length) return undefined;
+  const arrow = order === 'newest' ? '↑' : '↓';
   return {
     timeUsecs: folds.usecsOf(first),
     line: () => ({
       kind: 'divider',
-      content: [{ text: l10n.t('New since {0}', format.moment(sinceUsecs)) }],
+      content: [{ text: `${arrow} ${l10n.t('New since {0}', format.moment(sinceUsecs))}` }],
     }),
   };
 }

@@ -32,19 +32,19 @@ function tableOf(model: ExplorerModel): readonly string[] {
 }
 
 describe('the events that Live adds', () => {
-  it('fold only with each other, and are separated from older events by a “New since” line', () => {
+  it('fold only with each other, and are separated from older events by a line that points at them', () => {
     const model = liveTab([0, 10, 20, 25, 26], 24);
     assert.deepEqual(tableOf(model), [
       'day',
       'signer: Logged in 2× since 23:25:00',
-      'New since 23:24',
+      '↑ New since 23:24',
       'signer: Logged in 3× since 23:00:00, every 10 min',
     ]);
     model.sort('oldest');
     assert.deepEqual(tableOf(model), [
       'day',
       'signer: Logged in 3× until 23:20:00, every 10 min',
-      'New since 23:24',
+      '↓ New since 23:24',
       'signer: Logged in 2× until 23:26:00',
     ]);
   });
@@ -53,7 +53,7 @@ describe('the events that Live adds', () => {
     assert.deepEqual(tableOf(liveTab([0, 23], 24, 1)), [
       'day',
       'signer: Logged in',
-      'New since 23:24',
+      '↑ New since 23:24',
       'signer: Logged in',
     ]);
   });
@@ -62,7 +62,7 @@ describe('the events that Live adds', () => {
     assert.deepEqual(tableOf(liveTab([50, 65], 55)), [
       'day',
       'signer: Logged in',
-      'New since 23:55',
+      '↑ New since 23:55',
       'day',
       'signer: Logged in',
     ]);
