@@ -1,13 +1,13 @@
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
 import { type Search, searchedStreams } from '../../log/search/search';
-import { formatFetchProgress, type FetchTotals } from '../../sources/fetch/fetchMessages';
+import { formatFetchProgress } from '../../sources/fetch/fetchMessages';
 import type { CachingFetcher } from '../../sources/fetch/cachingFetcher';
 import { HumanError } from '../../sources/humanError';
 import type { LogStream } from '../../sources/model/logGroup';
 import type { SearchProgress } from '../../sources/search/logSearch';
 import { allTime, toUsecsRange, toMsRange, subtractRanges } from '../../sources/model/timeRange';
-import { type MsRange, minuteMs, msToSeconds } from '../../log/time/units';
+import { type MsRange, minuteMs, secondMs } from '../../log/time/units';
 import { parseGapsAction } from '../explorerModel/missingEvents';
 import { ReadAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
@@ -156,9 +156,9 @@ export class ClusterLoader implements LogLoader {
   async read(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     const { streams, host } = this;
     const begun = host.clock.nowMs();
-    const onProgress = (sum: FetchTotals): void => {
-      const seconds = msToSeconds(host.clock.nowMs() - begun);
-      if (seconds > 1) onRead(this.snapshot(formatFetchProgress(sum, seconds, host.source().pace)));
+    const onProgress = (events: number): void => {
+      if (host.clock.nowMs() - begun > secondMs)
+        onRead(this.snapshot(formatFetchProgress(events, host.source().pace?.isThrottled)));
     };
     const onFound = ({ found }: SearchProgress): void =>
       onRead(this.snapshot(l10n.t('Searching CloudWatch: {0} found', found)));
@@ -326,7 +326,8 @@ export class ClusterLoader implements LogLoader {
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;
-    return { ...indexed, logs, progressText, doneSearch, unread: this.unread().map(toUsecsRange) };
+    const unread = this.unread().map(toUsecsRange);
+    return { ...indexed, logs, progressText, doneSearch, unread, tail: this.tailStatus?.state };
   }
 
   private get progressMessage(): string {

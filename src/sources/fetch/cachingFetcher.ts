@@ -6,7 +6,6 @@ import type { KnownStream, StoredEvent } from '../model/logGroup';
 import type { EventCache } from '../cache/eventCache';
 import { isFileGone, mapFiles } from '../cache/cacheFiles';
 import type { MsRange } from '../../log/time/units';
-import type { FetchTotals } from './fetchMessages';
 import type { CoveredRange } from './gap';
 import type { FetchTarget } from './lanePlan';
 import { type RefetchOptions, planRefetch, typicalPageEvents } from './refetchPlan';
@@ -23,8 +22,8 @@ export interface GroupRequest extends Pick<RefetchOptions, 'again' | 'isThorough
   readonly range: MsRange;
   /** Aborts requests immediately. Fetched events are kept. */
   readonly signal?: AbortSignal;
-  /** Receives the totals of all requests to this fetcher. */
-  readonly onProgress?: (progress: FetchTotals) => void;
+  /** Receives the number of events that this fetcher has read in all. */
+  readonly onProgress?: (events: number) => void;
 }
 
 export interface GroupRead {
@@ -42,7 +41,7 @@ export class CachingFetcher {
   private readonly written = new Set<string>();
   private readonly failures = new Map<string, HumanError>();
   private readonly folderNames = new Map<KnownStream, Promise<string>>();
-  private totals: FetchTotals = { events: 0, pages: 0 };
+  private eventsRead = 0;
 
   constructor(
     readonly folders: StreamFolders,
@@ -120,10 +119,10 @@ export class CachingFetcher {
 
   /** @returns whether it was stopped for its size */
   private async run(fetching: RangeFetch, { onProgress }: GroupRequest): Promise<boolean> {
-    const before = this.totals;
+    const before = this.eventsRead;
     for await (const { events, pages, characters } of fetching.run()) {
-      this.totals = { events: before.events + events, pages: before.pages + pages };
-      if (pages > 0) onProgress?.(this.totals);
+      this.eventsRead = before + events;
+      if (pages > 0) onProgress?.(this.eventsRead);
       if (characters > maxDocumentCharacters) return true;
     }
     return false;

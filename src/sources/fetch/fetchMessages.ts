@@ -2,7 +2,6 @@ import * as l10n from '@vscode/l10n';
 import { formatEventCount } from '../../log/text/quantities';
 import { groupBy } from '../../log/collections/maps';
 import { printable } from '../../log/text/printable';
-import type { ReadingPace } from '../model/logSource';
 import type { UnreadRange } from './rangeFetch';
 import { formatIsoRange } from '../model/timeRange';
 
@@ -24,23 +23,8 @@ export function unreadMessages(unread: readonly UnreadRange[]): readonly string[
   });
 }
 
-export interface FetchTotals {
-  readonly events: number;
-  /** Completed requests. */
-  readonly pages: number;
-}
-
-/** `1,200 events, GetLogEvents in eu-central-1: 23.4 requests/s, throttled`. */
-export function formatFetchProgress(
-  { events, pages }: FetchTotals,
-  seconds: number,
-  pace: ReadingPace | undefined,
-): string {
+/** `1,200 events read`. Throttling is named, because it explains a slow fetch. */
+export function formatFetchProgress(events: number, isThrottled = false): string {
   const count = formatEventCount(events);
-  if (pace === undefined) return count;
-  const rate = (pages / Math.max(1, seconds)).toFixed(1);
-  const { operation, region } = pace;
-  return pace.isThrottled
-    ? l10n.t('{0}, {1} in {2}: {3} requests/s, throttled', count, operation, region, rate)
-    : l10n.t('{0}, {1} in {2}: {3} requests/s', count, operation, region, rate);
+  return isThrottled ? l10n.t('{0} read, throttled by AWS', count) : l10n.t('{0} read', count);
 }
