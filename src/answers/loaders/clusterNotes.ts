@@ -25,11 +25,8 @@ export interface TailStatus {
 export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNote[] {
   const notes: PageNote[] = [];
   if (state?.trouble !== undefined) {
-    const { message } = state.trouble;
-    notes.push(
-      warningNote(l10n.t('{0} Retrying; missed events will be fetched.', printable(message, 400))),
-    );
-  } else if (state?.way === 'polling') {
+    notes.push(warningNote(retryingSentence(state.trouble)));
+  } else if (state?.way === 'polling' && viewer.isPaused?.() !== true) {
     const resume = viewer.wantsLive()
       ? undefined
       : { id: ReadAction.live, label: l10n.t('Resume') };
@@ -67,6 +64,10 @@ export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNot
     );
   }
   return notes;
+}
+
+export function retryingSentence({ message }: Error): string {
+  return l10n.t('{0} Retrying; missed events will be fetched.', printable(message, 400));
 }
 
 /** How far CloudWatch has searched the unread ranges. */

@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import { settleMs } from '../../sources/cache/streamCache';
 import { LivePolicy } from '../../sources/tail/livePolicy';
 import { tailEvents } from '../../sources/tail/tail';
@@ -35,6 +36,7 @@ export async function followCluster(
     sinceMs: (now) => (readAtMs ?? now) - settleMs,
     interval: () => (viewer.isVisible() ? 0 : hiddenPollMs),
     whyNotLive: () => {
+      if (viewer.isPaused?.() === true) return l10n.t('Live was paused.');
       policy.isAsked = viewer.wantsLive();
       return policy.whyNotLive;
     },

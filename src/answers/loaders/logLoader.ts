@@ -4,6 +4,7 @@ import type { NamedListing } from '../../log/listings/listing';
 import type { Search } from '../../log/search/search';
 import type { AuditLog } from '../../log/table/auditLog';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
+import type { TailState } from '../../sources/tail/tail';
 import type { ClientInput } from '../explorerModel/client/exploredClients';
 import type { PageNote } from '../explorerModel/viewModel';
 
@@ -25,6 +26,8 @@ export interface LoadedLogs extends ClientInput {
   readonly unread?: readonly UsecsRange[];
   /** The search whose own streams are fully read, while other streams are still loading. */
   readonly doneSearch?: string | undefined;
+  /** The state of the tail, while one runs. */
+  readonly tail?: TailState | undefined;
   /**
    * Keeps the temporary files with the text of these logs, which otherwise go on a reload or when the tab closes.
    * @returns a function that releases them
@@ -39,6 +42,8 @@ export type LoadListener = (read: LoadedLogs) => void;
 export interface TailViewer {
   readonly wantsLive: () => boolean;
   readonly isVisible: () => boolean;
+  /** Whether it only counts the new events. */
+  readonly isPaused?: () => boolean;
 }
 
 /** The source of an explorer's events. */

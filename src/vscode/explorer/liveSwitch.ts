@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { ReadAction, warningNote } from '../../answers/explorerModel/pageNotes';
 import type { Overview, PageNote } from '../../answers/explorerModel/viewModel';
 import { tabName, baseName } from '../addresses/tabName';
-import { liveCost } from '../../sources/tail/livePolicy';
+import { describeLive, type LiveMode } from './liveStatus';
 import type { TabLoading } from './tabLoading';
 import type { LoadedLogs, TailViewer } from '../../answers/loaders/logLoader';
 import type { Arrivals } from '../../answers/explorerModel/table/arrivals';
@@ -13,25 +13,18 @@ import { ArrivalTracker } from '../../answers/loaders/arrivalTracker';
 import { msToUsecs } from '../../log/time/units';
 
 /**
- * `restored` follows a window reload: it polls, which is free, until the user resumes the live
- * tail.
- */
-export type LiveMode = 'on' | 'restored' | 'paused' | 'off';
-
-/**
- * Controls whether a tab shows new events. While paused, events are buffered and the rows do not
- * change.
+ * Controls whether a tab shows new events. While paused, the rows do not change, and it polls to
+ * count the events that wait.
  */
 export class LiveSwitch {
   mode: LiveMode = 'off';
-  private isAsked = false;
   private frozen: LoadedLogs | undefined;
   private tracker: ArrivalTracker | undefined;
   /** The state that the context key was set to since the tab became active. */
   private contextKeyState: Overview['live'] | undefined;
   private readonly loading: TabLoading;
   private readonly viewer: TailViewer;
-  /** Reminds the user of a billed tail while its tab is hidden. */
+  /** Speaks for the tab while that is hidden. */
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
 
   constructor(
@@ -41,10 +34,12 @@ export class LiveSwitch {
   ) {
     const { uri, source } = document;
     this.loading = source.loading;
-    this.viewer = { wantsLive: () => this.isAsked, isVisible: () => panel.visible };
+    this.viewer = {
+      wantsLive: () => this.mode === 'on',
+      isPaused: () => this.mode === 'paused',
+      isVisible: () => panel.visible,
+    };
     this.status.name = l10n.t('CloudHSM: Live Events');
-    this.status.text = `$(broadcast) ${l10n.t('Live: {0}', tabName(baseName(uri)))}`;
-    this.status.tooltip = liveCost();
     this.status.command = { title: '', command: 'vscode.open', arguments: [uri] };
   }
 
@@ -94,13 +89,28 @@ export class LiveSwitch {
 
   /** Updates the status bar and the context key for the tail's keybindings. */
   showState(): void {
-    const { panel, state, status } = this;
-    if (this.isAsked && state !== 'off' && state !== 'unavailable' && !panel.visible) status.show();
-    else status.hide();
+    const { panel, state } = this;
+    this.showStatusItem();
     const modes = { on: 'running', paused: 'paused', off: 'stopped', unavailable: undefined };
     if (panel.active && state !== this.contextKeyState)
       void vscode.commands.executeCommand('setContext', 'cloudhsm.tailMode', modes[state]);
     this.contextKeyState = panel.active ? state : undefined;
+  }
+
+  private showStatusItem(): void {
+    const { mode, loading, status } = this;
+    const isWanted = mode !== 'off' && this.state !== 'unavailable' && !this.panel.visible;
+    const name = tabName(baseName(this.document.uri));
+    const shown = isWanted ? describeLive(name, mode, loading) : undefined;
+    if (shown === undefined) {
+      status.hide();
+      return;
+    }
+    status.text = shown.text;
+    status.tooltip = shown.tooltip;
+    status.backgroundColor =
+      shown.tone && new vscode.ThemeColor(`statusBarItem.${shown.tone}Background`);
+    status.show();
   }
 
   dispose(): void {
@@ -120,7 +130,6 @@ export class LiveSwitch {
     }
     this.frozen = mode === 'paused' ? this.logs : undefined;
     this.mode = mode;
-    if (mode !== 'paused') this.isAsked = mode === 'on';
     if (mode === 'off') this.loading.unfollow(this.viewer);
     else this.loading.follow(this.viewer);
   }

@@ -83,6 +83,7 @@ export class TabLoading implements vscode.Disposable {
     const all: TailViewer = {
       wantsLive: () => [...audiences].some(({ wantsLive }) => wantsLive()),
       isVisible: () => [...audiences].some(({ isVisible }) => isVisible()),
+      isPaused: () => [...audiences].every(({ isPaused }) => isPaused?.() === true),
     };
     this.error = undefined;
     void this.catchErrors(

@@ -1,5 +1,5 @@
 import type { PageCommand, ViewId } from '../../webview/explorer/messages';
-import type { LiveMode } from './liveSwitch';
+import type { LiveMode } from './liveStatus';
 
 /** What a command wants a tab to show. Omitted members leave the tab unchanged. */
 export interface TabRequest {

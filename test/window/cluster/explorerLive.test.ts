@@ -146,16 +146,18 @@ describe('the explorer of a cluster in CloudWatch', () => {
     await takePicture(window(), 'explorer-live');
   });
 
-  it('keeps its rows while paused, and counts the waiting events', async () => {
+  it('ends the billed session while paused, keeps its rows, and counts the waiting events', async () => {
     await explore({ isLive: true });
     await explorer.row('Login failed').locator('.time').click();
     await window().page.keyboard.press('Control+Alt+P');
     await explorer.waitForCoverage('Paused');
+    await waitForLiveSessions(0);
     send(40, Date.now());
-    await explorer.waitForCoverage(/^40 events.*Events waiting: 1/);
+    await explorer.waitForCoverage(/^40 events(?!.*(?:charges|restored)).*Events waiting: 1/);
     await takePicture(window(), 'explorer-paused');
     await window().page.keyboard.press('Control+Alt+P');
     await explorer.waitForCoverage('41 events');
+    await waitForLiveSessions(1);
   });
 
   it('polls instead of using Live Tail after a window reload, until Resume is clicked', async () => {
@@ -181,6 +183,23 @@ describe('the explorer of a cluster in CloudWatch', () => {
     send(40, Date.now());
     await editorAction(window(), 'Reload Events');
     await explorer.waitForCoverage(/^41 events(?!.*do not allow)/);
+  });
+
+  it('says in the status bar why a hidden tab fails, until it recovers or gives up', async () => {
+    const item = (text: string) => window().page.locator('.statusbar-item', { hasText: text });
+    await explore({ isLive: true });
+    await window().runCommand('File: New Untitled Text File');
+    await item(`Live: ${cluster}`).waitFor();
+    const clearFault = endpoint.faults.add({ kind: 'expiredToken' });
+    endpoint.live.cut();
+    await item(`Live interrupted: ${cluster} · `).filter({ hasText: 'expired' }).waitFor();
+    await takePicture(window(), 'live-interrupted');
+    clearFault();
+    await item(`Live: ${cluster}`).waitFor();
+    endpoint.faults.add({ kind: 'accessDenied' });
+    endpoint.live.cut();
+    await item(`Live stopped: ${cluster} · No permission`).waitFor();
+    await takePicture(window(), 'live-stopped');
   });
 
   it('shows a live session in the status bar while its tab is hidden, and ends it with the tab', async () => {
