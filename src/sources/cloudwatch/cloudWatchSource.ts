@@ -112,9 +112,7 @@ export class CloudWatchSource implements LogSource {
   }
 
   get pace(): ReadingPace {
-    const operation = 'GetLogEvents';
-    const { isThrottled, isAwaited } = this.rates.of(operation);
-    return { operation, region: this.connection.region, isThrottled, isAwaited };
+    return this.rates.of('GetLogEvents');
   }
 
   async settings({ logGroup }: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined> {

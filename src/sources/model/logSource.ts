@@ -92,9 +92,6 @@ export interface SearchOptions {
 }
 
 export interface ReadingPace {
-  /** The API operation. */
-  readonly operation: string;
-  readonly region: string;
   /** Whether the service throttled recently. */
   readonly isThrottled: boolean;
   /** Whether requests are queued, in which case another reader adds no speed. */

@@ -149,9 +149,8 @@ describe('fetching a time range', () => {
         await turn;
         pending--;
       };
-      const pace = { operation: 'GetLogEvents', region: 'eu-central-1' };
       Object.defineProperty(source, 'pace', {
-        get: () => ({ ...pace, isThrottled: false, isAwaited: pending > 1 }),
+        get: () => ({ isThrottled: false, isAwaited: pending > 1 }),
       });
       return seen;
     }
