@@ -4,6 +4,7 @@ import { auditLog, loginOf, someTimeUsecs } from '../../extension/auditTexts';
 import { skipOnWindows } from '../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
 import { ExplorerPage } from '../explorerPage';
+import { shortcuts } from '../shortcuts';
 import { useWindow } from '../useWindow';
 
 const login = (name: string, sequence: number): string =>
@@ -27,7 +28,8 @@ describe('the explorer on a file behind a symbolic link', () => {
 
   async function explore(file: string): Promise<void> {
     await window().openFile(file);
-    await window().page.getByText('Open log decoded').click();
+    await window().page.getByText('Open log decoded').waitFor();
+    await window().page.keyboard.press(shortcuts.rawOrDecoded);
     await explorer.row('alice').waitFor();
   }
 
