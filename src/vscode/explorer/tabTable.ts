@@ -10,6 +10,8 @@ import {
   toPlainText,
 } from '../../answers/explorerModel/viewModel';
 import { describeRawField } from '../../answers/explorerModel/table/rawHover';
+import { findRow, nameRow } from '../../answers/explorerModel/table/rowLookup';
+import type { RowRef } from '../../answers/explorerModel/table/rowRef';
 import { describeClientRow } from '../../log/client/describeClientRow';
 import { formatTerm } from '../../log/search/searchTerms';
 import type { FromPage, PageState } from '../../webview/explorer/messages';
@@ -18,8 +20,6 @@ import type { TabContext } from './tabView';
 
 /** More lines than this belong in a file. */
 const maxCopied = 10_000;
-/** Enough lines to get past headings, gaps and notes to an event. */
-const linesToEvent = 16;
 
 type TableMessage = Extract<
   FromPage,
@@ -39,14 +39,16 @@ type TableMessage = Extract<
 
 /** Serves a tab's table of events: its visible lines, its selection and the details. */
 export class TabTable {
-  /** The id of the event that the user selected. */
-  private selected: string | undefined;
+  /** The row that the user selected. */
+  private selected: Partial<RowRef> | undefined;
+  /** The other end of the selection, if it has several rows. */
+  private anchor: RowRef | undefined;
   private isRevealDue = false;
   /** The details open on selection, and close when the selected row scrolls away with a new search. */
   private hasDetails = false;
   /** The line revealed before the table was complete. Revealing it again could undo the user's scrolling. */
   private revealedEarly: string | undefined;
-  private top: string | undefined;
+  private top: Partial<RowRef> | undefined;
   private details: EventDetails | undefined;
 
   /** @param changed called when the model has a new overview */
@@ -56,7 +58,7 @@ export class TabTable {
   ) {}
 
   get selectedId(): string | undefined {
-    return this.selected;
+    return this.selected?.id;
   }
 
   /** The id of the event whose details are open. */
@@ -70,7 +72,7 @@ export class TabTable {
 
   /** The ids of the events whose lines `show` looks up. */
   get anchors(): readonly string[] {
-    return [this.top, this.selected].filter((id) => id !== undefined);
+    return [this.top, this.selected, this.anchor].flatMap((row) => row?.id ?? []);
   }
 
   /** The events of the table, and which of them is selected. */
@@ -84,13 +86,14 @@ export class TabTable {
 
   /** Selects an event by its id. The next `show` that lists it scrolls to it. */
   select(event: string): void {
-    [this.selected, this.isRevealDue, this.hasDetails] = [event, true, true];
+    [this.selected, this.isRevealDue, this.hasDetails] = [{ id: event }, true, true];
+    this.anchor = undefined;
   }
 
   restore({ selected, top, isDetailsClosed }: PageState): void {
     this.hasDetails ||= selected !== undefined && isDetailsClosed !== true;
-    this.selected ??= selected;
-    this.top = top;
+    this.selected ??= { id: selected };
+    this.top = { id: top };
   }
 
   /**
@@ -98,7 +101,7 @@ export class TabTable {
    * @param isWider whether a filter was removed, which keeps the selected event in view
    */
   resetScroll(isWider: boolean): void {
-    this.top = undefined;
+    this.top = this.anchor = undefined;
     this.isRevealDue = isWider;
     this.hasDetails &&= isWider;
   }
@@ -107,15 +110,15 @@ export class TabTable {
   show(overview: Overview, isReady: boolean): void {
     const { model, send } = this.tab;
     const { version } = overview;
-    const top = this.lineOf(this.top) ?? 0;
+    const top = findRow(model, this.top) ?? 0;
     const lines = model.lines(top, firstScreenLines);
     const selected = this.selectedLine(top === 0 ? lines : undefined);
-    send({ type: 'overview', overview, top, selected });
+    send({ type: 'overview', overview, top, selected, anchor: findRow(model, this.anchor) });
     // Sending the first screen saves a round trip.
     send({ type: 'lines', version, first: top, lines });
-    this.showDetails(this.hasDetails ? this.lineOf(this.selected) : undefined);
+    this.showDetails(this.hasDetails ? findRow(model, this.selected) : undefined);
     if (!isReady) return;
-    const line = this.isRevealDue ? this.lineOf(this.selected) : undefined;
+    const line = this.isRevealDue ? findRow(model, this.selected) : undefined;
     const revealed = `${version} ${line}`;
     if (line !== undefined && revealed !== this.revealedEarly)
       send({ type: 'reveal', version, line });
@@ -125,7 +128,7 @@ export class TabTable {
   /** Goes to the newest gap, and then to each older one. */
   showGap(): void {
     const { model, request } = this.tab;
-    const gap = nextGap(model.facts.missing, model.selection.search, this.selected);
+    const gap = nextGap(model.facts.missing, model.selection.search, this.selectedId);
     if (gap !== undefined)
       request({ search: gap.search, mayKeepSearch: true, event: gap.id, focus: 'focusTable' });
   }
@@ -143,15 +146,12 @@ export class TabTable {
         break;
       }
       case 'top': {
-        const lines = message.line === undefined ? [] : model.lines(message.line, linesToEvent);
-        this.top = lines.find((line) => line.kind === 'event')?.id;
+        const line = message.row === undefined ? 0 : findRow(model, message.row);
+        if (line !== undefined) this.top = nameRow(model, line);
         break;
       }
       case 'select':
-        this.showDetails(message.line);
-        this.selected = this.details?.id ?? this.selected;
-        this.isRevealDue = false;
-        this.hasDetails = true;
+        this.selectRow(message.row, message.isRange);
         break;
       case 'closeDetails':
         this.hasDetails = false;
@@ -160,21 +160,39 @@ export class TabTable {
       case 'hover':
         this.showHover(message.event, message.field);
         break;
-      case 'fold':
-        model.fold(message.line, message.isOpen);
+      case 'fold': {
+        const line = findRow(model, message.row);
+        if (line !== undefined) model.fold(line, message.isOpen);
         this.changed();
         break;
+      }
       case 'order':
         model.sort(message.order);
-        this.top = undefined;
+        this.top = this.anchor = undefined;
         this.changed();
         break;
       case 'copy':
-        this.copyLines(message.first, message.end);
+        this.copyLines(message.isAll);
         break;
       case 'life':
         this.showHistory(message.toOrigin);
     }
+  }
+
+  private selectRow(row: RowRef, isRange: boolean): void {
+    const { model, send } = this.tab;
+    const line = findRow(model, row);
+    if (line === undefined) return;
+    this.anchor = isRange
+      ? (this.anchor ?? nameRow(model, this.selectedLine() ?? line))
+      : undefined;
+    this.selected = nameRow(model, line);
+    this.isRevealDue = false;
+    this.hasDetails = true;
+    this.showDetails(line);
+    const { version } = model.overview;
+    if (row.version !== version)
+      send({ type: 'selection', version, selected: line, anchor: findRow(model, this.anchor) });
   }
 
   /** Shows all events for the selected event's key, or else its user. */
@@ -214,7 +232,7 @@ export class TabTable {
    * @param known the first lines, if they are already built
    */
   private selectedLine(known?: readonly TableLine[]): number | undefined {
-    const chosen = this.lineOf(this.selected);
+    const chosen = findRow(this.tab.model, this.selected);
     if (chosen !== undefined) return chosen;
     const lines = known ?? this.tab.model.lines(0, firstScreenLines);
     const first = lines.findIndex(({ kind }) => kind === 'event');
@@ -240,13 +258,16 @@ export class TabTable {
     if (hover !== undefined) send({ type: 'hover', event, field, hover });
   }
 
-  private copyLines(first: number, end: number): void {
-    if (end - first > maxCopied)
-      this.tab.showToast(vscode.l10n.t('Too many rows to copy. Use Export Events.'));
-    else
-      this.copy(
-        this.tab.model.copy(Array.from({ length: end - first }, (_, index) => first + index)),
-      );
+  private copyLines(isAll: boolean): void {
+    const { model, showToast } = this.tab;
+    const selected = this.selectedLine() ?? 0;
+    const ends = isAll
+      ? [0, model.overview.lines - 1]
+      : [selected, findRow(model, this.anchor) ?? selected];
+    const first = Math.min(...ends);
+    const length = Math.max(...ends) - first + 1;
+    if (length > maxCopied) showToast(vscode.l10n.t('Too many rows to copy. Use Export Events.'));
+    else this.copy(model.copy(Array.from({ length }, (_, index) => first + index)));
   }
 
   copy(text: string): void {

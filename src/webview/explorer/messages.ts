@@ -1,6 +1,7 @@
 import type { HoverDescription } from '../../log/reference/hoverDescription';
 import type { Suggestion } from '../../log/search/suggestions';
 import type { EventDetails, TableLine, Overview } from '../../answers/explorerModel/viewModel';
+import type { RowRef } from '../../answers/explorerModel/table/rowRef';
 import type { explorerStrings } from './explorerStrings';
 
 /** The messages between the explorer's page and the extension. The page gets display text and numbers, never a log. */
@@ -58,18 +59,26 @@ export interface LinesResponse<Content> extends Omit<LinesRequest, 'count'> {
   readonly lines: readonly Content[];
 }
 
+/** The lines of the selection. */
+export interface SelectedLines {
+  /** That of the selected event, if it is still listed. */
+  readonly selected: number | undefined;
+  /** The other end, if several rows are selected. */
+  readonly anchor?: number | undefined;
+}
+
 export type ToPage =
   | { readonly type: 'echo' }
   /** `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state. */
   | { readonly type: 'strings'; readonly strings: ExplorerStrings; readonly isEarly?: boolean }
-  | {
+  | (SelectedLines & {
       readonly type: 'overview';
       readonly overview: Overview;
       /** The line to scroll to the top. */
       readonly top: number;
-      /** The line of the selected event, if it is still listed. */
-      readonly selected: number | undefined;
-    }
+    })
+  /** Where the selection is now, if the table had changed when the page selected. */
+  | (SelectedLines & { readonly type: 'selection'; readonly version: number })
   | LinesResponse<TableLine>
   | { readonly type: 'details'; readonly details: EventDetails | undefined }
   | (HoverRequest & { readonly hover: HoverDescription })
@@ -146,26 +155,17 @@ export type FromPage =
   /** A range selected in the chart, in Unix ms. */
   | { readonly type: 'range'; readonly from: number; readonly to: number }
   | LinesRequest
-  /** The top visible line; undefined if the table is not scrolled. */
-  | { readonly type: 'top'; readonly version: number; readonly line: number | undefined }
-  | { readonly type: 'select'; readonly version: number; readonly line: number }
+  /** The top visible row; undefined if the table is not scrolled. */
+  | { readonly type: 'top'; readonly row: RowRef | undefined }
+  /** With `isRange`, it extends the selection to the row. */
+  | { readonly type: 'select'; readonly row: RowRef; readonly isRange: boolean }
   /** Expands or collapses a fold. */
-  | {
-      readonly type: 'fold';
-      readonly version: number;
-      readonly line: number;
-      readonly isOpen: boolean;
-    }
+  | { readonly type: 'fold'; readonly row: RowRef; readonly isOpen: boolean }
   | { readonly type: 'order'; readonly order: 'newest' | 'oldest' }
   | { readonly type: 'live'; readonly state: 'on' | 'off' }
   /** Shows the history of the selected event's key or user. `toOrigin` also jumps to its creation. */
   | { readonly type: 'life'; readonly toOrigin: boolean }
-  /** Copies lines [first, end) as text. */
-  | {
-      readonly type: 'copy';
-      readonly version: number;
-      readonly first: number;
-      readonly end: number;
-    }
+  /** Copies the rows that `select` has named, or all rows, as text. */
+  | { readonly type: 'copy'; readonly isAll: boolean }
   /** Runs a `PageAction` by id. */
   | { readonly type: 'action'; readonly id: string };

@@ -22,6 +22,7 @@ import { pageViews } from './pageViews';
 import { ScopeChip } from './scopeChip';
 import { SearchLine } from './searchLine';
 import searchStyle from './searchLine.css';
+import { rescueSlowClicks } from './slowClicks';
 import { Tabs } from './tabs';
 import tabsStyle from './tabs.css';
 import { TimeMenu } from './timeMenu';
@@ -154,6 +155,7 @@ class Page {
       case 'details':
       case 'hover':
       case 'reveal':
+      case 'selection':
       case 'rowMenu':
         this.events.receive(message);
         break;
@@ -374,6 +376,7 @@ class Page {
 
 const viewStyles = Object.values(pageViews).map((view) => view.style);
 adoptStyle(style, searchStyle, tabsStyle, ...eventsStyles, ...viewStyles);
+rescueSlowClicks();
 const api = acquireVsCodeApi();
 let page: Page | undefined;
 function receive(message: ToPage): void {

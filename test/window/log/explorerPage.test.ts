@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import type { TableLine, Overview, RichText } from '../../../src/answers/explorerModel/viewModel';
+import { rowRefOf } from '../../../src/answers/explorerModel/table/rowRef';
 import type { ToFindings } from '../../../src/webview/explorer/findings/findingsMessages';
 import { findingsStrings } from '../../../src/webview/explorer/findings/findingsStrings';
 import type {
@@ -66,6 +67,7 @@ describe("the explorer's page in a browser of its own", () => {
     );
   }
 
+  const firstRow = { version: 1, line: 1, id: 'fold 03:14:13 payments_app' };
   const row = (text: string) => page.locator('.rows .row', { hasText: text });
 
   for (const theme of ['dark', 'light', 'high contrast'] as const) {
@@ -95,7 +97,7 @@ describe("the explorer's page in a browser of its own", () => {
     await grid.press('End');
     await grid.press('ArrowUp');
     await show({ lines: 5000 });
-    await waitForMessage('select', { version: 1, line: 4998 });
+    await waitForMessage('select', { row: { version: 1, line: 4998 }, isRange: false });
     assert.equal(await grid.getAttribute('aria-rowcount'), '5001');
   });
 
@@ -112,7 +114,7 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await grid.getAttribute('aria-rowcount'), String(lines + 1));
     await grid.focus();
     await page.keyboard.press('End');
-    await waitForMessage('select', { version: 1, line: lines - 1 });
+    await waitForMessage('select', { row: { version: 1, line: lines - 1 }, isRange: false });
     const first = 3_199_872;
     await waitForMessage('lines', { version: 1, first, count: lines - first });
     const last = Array.from({ length: lines - first }, (_, at) =>
@@ -144,14 +146,15 @@ describe("the explorer's page in a browser of its own", () => {
         return document.getElementById(id)?.getAttribute('aria-label') ?? null;
       });
     await page.keyboard.press('ArrowDown');
-    await waitForMessage('select', { version: 1, line: 1 });
+    await waitForMessage('select', { row: firstRow, isRange: false });
     await page.waitForTimeout(50);
     assert.equal(await activeRowLabel(), '03:14:13, payments_app, Login failed · wrong password');
     await page.keyboard.press('ArrowRight');
-    await waitForMessage('fold', { version: 1, line: 1, isOpen: true });
+    await waitForMessage('fold', { row: firstRow, isOpen: true });
     await page.keyboard.press('Shift+ArrowDown');
+    await waitForMessage('select', { row: rowRefOf(1, 2, incidentLines[2]), isRange: true });
     await page.keyboard.press(shortcuts.copy);
-    await waitForMessage('copy', { version: 1, first: 1, end: 3 });
+    await waitForMessage('copy', { isAll: false });
     await view.send({ type: 'details', details: incidentDetails });
     await page.keyboard.press('Enter');
     await page.locator('pre:focus').waitFor();
@@ -302,7 +305,7 @@ describe("the explorer's page in a browser of its own", () => {
     await row('event 100').waitFor();
     await page.getByRole('button', { name: '3 new' }).click();
     await row('event 0').first().waitFor();
-    await waitForMessage('top', { version: 2, line: undefined });
+    await waitForMessage('top', { row: undefined });
   });
 
   it('reports its scroll position before it selects a revealed row that is not loaded yet', async () => {
@@ -311,8 +314,8 @@ describe("the explorer's page in a browser of its own", () => {
     await view.send({ type: 'reveal', version: 1, line: 4000 });
     const all = await view.sent();
     const top = all[all.findIndex(({ type }) => type === 'select') - 1];
-    assert.ok(top?.type === 'top' && top.line !== undefined, JSON.stringify(top));
-    assert.ok(top.line > 3970 && top.line < 4000, `the top is line ${top.line}`);
+    assert.ok(top?.type === 'top' && top.row !== undefined, JSON.stringify(top));
+    assert.ok(top.row.line > 3970 && top.row.line < 4000, `the top is line ${top.row.line}`);
   });
 
   it('restores the state that an earlier release stored', async () => {
@@ -350,7 +353,7 @@ describe("the explorer's page in a browser of its own", () => {
     await open({ state });
     await show({}, incidentLines, { selected: 1 });
     await page.getByRole('treegrid').press('Enter');
-    await waitForMessage('select', { version: 1, line: 1 });
+    await waitForMessage('select', { row: firstRow, isRange: false });
     await view.send({ type: 'details', details: incidentDetails });
     await page.locator('pre:focus').waitFor();
     assert.equal((await size())?.height, 278);

@@ -13,6 +13,7 @@ import { gapId, buildGapLine, filterGaps } from '../missingEvents';
 import type { SearchSelection } from '../selection';
 import type { EventDetails, TableLine, Overview } from '../viewModel';
 import { TableLines, type LineSlot, type InsertedLine } from './tableLines';
+import { withoutFoldPrefix } from './rowRef';
 import type { Arrivals } from './arrivals';
 import { partitionPoint } from '../../../log/collections/binarySearch';
 import type { TimeFormatter } from '../timeFormatter';
@@ -65,7 +66,11 @@ export class ExplorerTable {
       missing.length > maxGaps || this.merged.length === 0
         ? []
         : missing.flatMap((one) => [
-            { timeUsecs: one.from, line: () => buildGapLine(one, false, format, state.canFetch) },
+            {
+              timeUsecs: one.from,
+              id: gapId(one, false),
+              line: () => buildGapLine(one, false, format, state.canFetch),
+            },
             {
               timeUsecs: one.to,
               id: gapId(one),
@@ -183,19 +188,22 @@ export class ExplorerTable {
       : folds.rangeOf(row.fold)[0] + row.inner;
   }
 
-  /** The line of an event, a client row or a gap by its `id`; undefined if the search does not show it. */
-  lineOf(id: string): number | undefined {
+  /** The line of an event, a client row, a fold or a gap by its id; undefined if the search does not show it. */
+  lineOf(rowId: string): number | undefined {
+    const id = withoutFoldPrefix(rowId);
+    const isFold = id !== rowId;
     const { logs, events, clients } = this.facts;
     const clientPosition = clients.rows.findById(id);
-    if (clientPosition !== undefined) return this.lineOfClientRow(clientPosition);
+    if (clientPosition !== undefined) return this.lineOfClientRow(clientPosition, isFold);
     const position = findEventById(id, logs, events);
     if (position === undefined) return this.index.findLineById(id);
     const event = this.context.folds.indexOf(position);
-    return event === undefined ? undefined : this.lineOfEvent(event);
+    return event === undefined ? undefined : this.lineOfEvent(event, isFold);
   }
 
-  /** Whether the search leaves out the event or client line with this `id`. */
-  excludes(id: string): boolean {
+  /** Whether the search leaves out the event or client line with this id. */
+  excludes(rowId: string): boolean {
+    const id = withoutFoldPrefix(rowId);
     const clientPosition = this.facts.clients.rows.findById(id);
     if (clientPosition !== undefined)
       return this.selection.clientFolds.foldOf(clientPosition) === undefined;
@@ -203,20 +211,20 @@ export class ExplorerTable {
     return position !== undefined && !this.selection.found.has(position);
   }
 
-  private lineOfEvent(event: number): number {
+  private lineOfEvent(event: number, isFold = false): number {
     const { folds } = this.context;
     const fold = folds.foldOf(event);
     return this.index.lineOf(
       this.merged.positionOf({ side: 'audit', fold }),
-      event - folds.rangeOf(fold)[0],
+      isFold ? undefined : event - folds.rangeOf(fold)[0],
     );
   }
 
-  private lineOfClientRow(position: number): number | undefined {
+  private lineOfClientRow(position: number, isFold: boolean): number | undefined {
     const fold = this.selection.clientFolds.foldOf(position);
     if (fold === undefined) return undefined;
     const lead = this.facts.clients.rows.leads[position] ?? 0;
-    const inner = this.openClientFolds.get(fold)?.indexOf(lead) ?? 0;
+    const inner = isFold ? undefined : this.openClientFolds.get(fold)?.indexOf(lead);
     return this.index.lineOf(this.merged.positionOf({ side: 'client', fold }), inner);
   }
 

@@ -140,8 +140,8 @@ export class TableLines {
     return this.firsts[block];
   }
 
-  /** The event's own line if its fold is open, otherwise the fold's. */
-  lineOf(fold: number, event: number): number {
+  /** The event's own line if one is given and its fold is open, otherwise the fold's. */
+  lineOf(fold: number, event: number | undefined): number {
     let found = -1;
     // A linear scan works for either sort order, and there are few blocks.
     for (const [index, { count, at }] of this.blocks.entries()) {
@@ -151,7 +151,7 @@ export class TableLines {
       if (first.kind === 'fold' && last.kind === 'fold') {
         const [low, high] = [Math.min(first.fold, last.fold), Math.max(first.fold, last.fold)];
         if (fold >= low && fold <= high) found = start + Math.abs(fold - first.fold);
-      } else if (first.kind === 'inner' && first.fold === fold) {
+      } else if (first.kind === 'inner' && first.fold === fold && event !== undefined) {
         return start + Math.abs(event - first.event);
       }
     }

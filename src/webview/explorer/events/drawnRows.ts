@@ -2,6 +2,8 @@
 export interface DrawnLine<Content> {
   /** Its index in the table. */
   readonly line: number;
+  /** What it shows, regardless of its index. Undefined for a line without an identity. */
+  readonly key?: string | undefined;
   /** Undefined while it loads. */
   readonly content: Content | undefined;
   /** From the top of the table, in CSS pixels. */
@@ -11,25 +13,39 @@ export interface DrawnLine<Content> {
   readonly columns?: unknown;
 }
 
-/** The visible rows. Unchanged rows are only moved, which keeps layout cheap while scrolling. */
+interface DrawnRow<ScreenLine> {
+  readonly source: ScreenLine;
+  readonly row: HTMLElement;
+}
+
+/**
+ * The visible rows. A row keeps its element for as long as it is shown, so that a click, a tooltip or a screen
+ * reader stays with it. Unchanged rows are only moved, which keeps layout cheap while scrolling.
+ */
 export class DrawnRows<ScreenLine extends DrawnLine<unknown>> {
-  private drawn = new Map<number, { readonly source: ScreenLine; readonly row: HTMLElement }>();
+  private drawn = new Map<string | number, DrawnRow<ScreenLine>>();
 
   constructor(
     private readonly root: HTMLElement,
     private readonly draw: (line: ScreenLine) => HTMLElement,
   ) {}
 
+  /** The line that a node was drawn for. The table may have changed since. */
+  lineAt(node: Node): ScreenLine | undefined {
+    return [...this.drawn.values()].find(({ row }) => row.contains(node))?.source;
+  }
+
   show(lines: readonly ScreenLine[]): void {
     const before = this.drawn;
-    this.drawn = new Map(
-      lines.map((source) => {
-        const old = before.get(source.line);
-        const row = old !== undefined && isSame(old.source, source) ? old.row : this.draw(source);
-        return [source.line, { source, row }];
-      }),
-    );
-    for (const [line, { row }] of before) if (this.drawn.get(line)?.row !== row) row.remove();
+    this.drawn = new Map();
+    for (const source of lines) {
+      // Two events can have the same id, if their log has neither times nor sequence numbers.
+      const key = source.key === undefined || this.drawn.has(source.key) ? source.line : source.key;
+      const old = before.get(key);
+      if (old !== undefined) this.update(old, source);
+      this.drawn.set(key, { source, row: old?.row ?? this.draw(source) });
+    }
+    for (const [key, { row }] of before) if (!this.drawn.has(key)) row.remove();
     let next = this.root.firstChild;
     for (const { source, row } of this.drawn.values()) {
       row.style.transform = `translateY(${source.y}px)`;
@@ -37,14 +53,18 @@ export class DrawnRows<ScreenLine extends DrawnLine<unknown>> {
       else this.root.insertBefore(row, next);
     }
   }
-}
 
-function isSame(one: DrawnLine<unknown>, other: DrawnLine<unknown>): boolean {
-  return (
-    (one.content === other.content ||
-      JSON.stringify([one.content, one.columns]) ===
-        JSON.stringify([other.content, other.columns])) &&
-    one.isActive === other.isActive &&
-    one.isSelected === other.isSelected
-  );
+  private update({ source: old, row }: DrawnRow<ScreenLine>, now: ScreenLine): void {
+    const hasSameCells =
+      old.content === now.content ||
+      JSON.stringify([old.content, old.columns]) === JSON.stringify([now.content, now.columns]);
+    const hasSameState =
+      old.line === now.line && old.isActive === now.isActive && old.isSelected === now.isSelected;
+    if (hasSameCells && hasSameState) return;
+    const fresh = this.draw(now);
+    for (const name of row.getAttributeNames())
+      if (!fresh.hasAttribute(name)) row.removeAttribute(name);
+    for (const { name, value } of fresh.attributes) row.setAttribute(name, value);
+    if (!hasSameCells) row.replaceChildren(...fresh.childNodes);
+  }
 }

@@ -16,7 +16,13 @@ import { Splitter } from './splitter';
 import { EventGrid, type EventGridHost } from './table';
 import tableStyle from './table.css';
 
-export const eventsStyles = [bannersStyle, style, chartStyle, tableStyle, detailsStyle];
+export const eventsStyles = [
+  bannersStyle,
+  style,
+  chartStyle,
+  tableStyle,
+  detailsStyle,
+];
 
 export interface EventsHost
   extends BannerHost, FacetHost, Omit<EventGridHost, 'savePosition' | 'openText'> {
@@ -26,7 +32,7 @@ export interface EventsHost
 
 type EventsMessage = Extract<
   ToPage,
-  { type: 'overview' | 'lines' | 'details' | 'hover' | 'reveal' | 'rowMenu' }
+  { type: 'overview' | 'lines' | 'details' | 'hover' | 'reveal' | 'selection' | 'rowMenu' }
 >;
 
 /** The Events view: banners, the chart, filters, the table and the details. */
@@ -100,7 +106,7 @@ export class EventsView implements PageView<EventsMessage> {
   receive(message: EventsMessage): void {
     switch (message.type) {
       case 'overview':
-        this.show(message.overview, message.top, message.selected);
+        this.show(message);
         break;
       case 'lines':
         this.table.add(message.version, message.first, message.lines);
@@ -115,19 +121,23 @@ export class EventsView implements PageView<EventsMessage> {
       case 'rowMenu':
         this.table.runMenuItem(message.item);
         break;
+      case 'selection':
+        this.table.moveSelection(message.version, message);
+        break;
       case 'reveal':
         this.table.reveal(message.version, message.line);
     }
   }
 
-  private show(overview: Overview, top: number, selected: number | undefined): void {
+  private show(message: Extract<ToPage, { type: 'overview' }>): void {
+    const { overview, top, selected, anchor } = message;
     const before = this.overview;
     const { search, coverage, chart, facets, live, empty } = overview;
     this.overview = overview;
     if (hasChangedParts(before, overview, 'findings', 'search')) this.banners.show(overview);
     if (hasChangedParts(before, overview, 'chart')) this.chart.show(chart);
     if (hasChangedParts(before, overview, 'facets')) this.facets.show(facets);
-    this.table.show({ ...overview, top, selected });
+    this.table.show({ ...overview, top, selected, anchor });
     if (this.newEventsButton.hidden) this.seen = before?.coverage.shown ?? 0;
     const count = coverage.shown - this.seen;
     const isFollowed = live === 'on' && overview.order === 'newest' && before?.search === search;

@@ -21,6 +21,12 @@ export function lineId(line: number): string {
   return `line-${line}`;
 }
 
+/** Identifies a row among those on screen. */
+export function rowKey(line: TableLine): string | undefined {
+  if (line.kind !== 'event') return line.kind === 'gap' ? line.id : undefined;
+  return line.fold === 'inner' ? `inner ${line.id}` : line.id;
+}
+
 /** Renders a line as a row, or a placeholder while it loads. */
 export function renderTableLine(
   line: TableLine | undefined,

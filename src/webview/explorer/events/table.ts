@@ -1,14 +1,12 @@
-import {
-  type TableLine,
-  type Overview,
-  toPlainText,
-} from '../../../answers/explorerModel/viewModel';
+import { type RowRef, rowRefOf } from '../../../answers/explorerModel/table/rowRef';
+import type { TableLine, Overview } from '../../../answers/explorerModel/viewModel';
 import { element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from './drawnRows';
-import type { FromPage, ExplorerStrings, RowItem } from '../messages';
+import type { FromPage, ExplorerStrings, RowItem, SelectedLines } from '../messages';
 import { LineStore } from './lineStore';
-import { lineId, type LineState, renderTableLine } from './lineView';
+import { lineId, type LineState, renderTableLine, rowKey } from './lineView';
 import { RowMenu } from './rowMenu';
+import { StickyDay } from './stickyDay';
 import { TableHead } from './tableHead';
 import { ScrollBar } from '../scrollBar';
 import { Scroller } from '../scroller';
@@ -19,7 +17,16 @@ const lineHeight = 22;
 /** The delay before the scroll position is reported. */
 const debounceMs = 150;
 
-type ScreenLine = DrawnLine<TableLine> & LineState;
+/** A line as one version of the table has it. */
+type VersionedLine = Pick<ScreenLine, 'version' | 'line' | 'content'>;
+
+type ScreenLine = DrawnLine<TableLine> & LineState & { readonly version: number };
+
+/** What the pointer is on. */
+interface RowTarget {
+  readonly row: ScreenLine | undefined;
+  readonly target: Element;
+}
 
 export interface EventGridHost extends LinkHost {
   readonly strings: ExplorerStrings;
@@ -37,12 +44,8 @@ export interface EventGridHost extends LinkHost {
   dropFilter(): void;
 }
 
-export interface TableContent extends Pick<
-  Overview,
-  'version' | 'lines' | 'hasMoreLines' | 'marks' | 'zone' | 'hasHsmColumn' | 'columns' | 'order'
-> {
+export interface TableContent extends Overview, SelectedLines {
   readonly top: number;
-  readonly selected: number | undefined;
 }
 
 /** A virtualised table: only visible rows exist in the DOM. */
@@ -50,7 +53,7 @@ export class EventGrid {
   readonly root: HTMLElement;
   private readonly grid: HTMLElement;
   private readonly rows = element('div', { class: 'rows', role: 'rowgroup' });
-  private readonly day = element('div', { class: 'row day onTop', 'aria-hidden': 'true' });
+  private readonly day: StickyDay;
   private readonly marks = element('div', { class: 'failureMarks', 'aria-hidden': 'true' });
   private readonly head: TableHead;
   private readonly menu: RowMenu;
@@ -63,6 +66,12 @@ export class EventGrid {
   private active: number | undefined;
   /** The other end of the selection. */
   private anchor: number | undefined;
+  /** Set by Select All, until the next selection or search. */
+  private isAllSelected = false;
+  /** The version of the table in which the user last selected. */
+  private selectedIn: number | undefined;
+  /** From the press of the right button until the menu opens. */
+  private rightClicked: RowTarget | undefined;
   /** The old rows stay until the first lines of a new version arrive. */
   private isStale = false;
   /** Key presses, from End or Select All on, that wait until the table's length is known. */
@@ -75,6 +84,7 @@ export class EventGrid {
     this.store = new LineStore((request) => host.send(request));
     this.drawn = new DrawnRows(this.rows, (line) => renderTableLine(line.content, line, host));
     this.head = new TableHead(strings, host.send);
+    this.day = new StickyDay(host);
     this.menu = new RowMenu({ ...host, copy: () => this.copy() });
     this.grid = element(
       'div',
@@ -83,12 +93,16 @@ export class EventGrid {
       this.rows,
     );
     this.grid.setAttribute('aria-label', strings.events);
-    this.root = element('div', { class: 'table' }, this.grid, this.day, this.bar.root, this.marks);
+    this.root = element(
+      'div',
+      { class: 'table' },
+      this.grid,
+      this.day.root,
+      this.bar.root,
+      this.marks,
+    );
     this.root.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
-    // Keep focus on the grid, because rows are replaced while scrolling.
-    this.rows.addEventListener('mousedown', (event) => event.preventDefault());
-    this.rows.addEventListener('click', (event) => this.click(event));
-    this.rows.addEventListener('dblclick', () => this.enter());
+    this.rows.addEventListener('mousedown', (event) => this.press(event));
     this.grid.addEventListener('contextmenu', (event) => this.openMenu(event));
     this.grid.addEventListener('keydown', (event) => {
       if (event.target === this.grid && this.handleKey(event)) event.preventDefault();
@@ -106,8 +120,9 @@ export class EventGrid {
   }
 
   show(content: TableContent): void {
-    const { version, lines, top, selected } = content;
+    const { version, lines, top } = content;
     const isNewVersion = version !== this.store.version;
+    this.isAllSelected &&= content.search === this.content?.search;
     this.content = content;
     this.grid.setAttribute('aria-rowcount', String(this.hasEnd ? lines + 1 : -1));
     this.head.show(content);
@@ -129,9 +144,15 @@ export class EventGrid {
     this.waitingKeys = [];
     this.store.reset(version);
     this.isStale = lines > 0;
-    this.active = selected;
-    this.anchor = selected;
+    this.moveSelection(version, content);
     this.scroller.moveTo(top === 0 ? 0 : top * lineHeight + partialLine);
+  }
+
+  /** Takes the selection from the extension, unless the user has made a later one. */
+  moveSelection(version: number, { selected, anchor = selected }: SelectedLines): void {
+    if (version !== this.store.version || version === this.selectedIn) return;
+    [this.active, this.anchor] = [selected, anchor];
+    this.draw();
   }
 
   add(version: number, first: number, lines: readonly TableLine[]): void {
@@ -172,9 +193,12 @@ export class EventGrid {
     if (this.isStale) return;
     const lines: ScreenLine[] = [];
     for (let line = first; line < end; line++) {
+      const content = store.get(line);
       lines.push({
+        version: store.version,
         line,
-        content: store.get(line),
+        key: content && rowKey(content),
+        content,
         y: line * lineHeight - scroller.offset,
         isActive: line === this.active,
         isSelected: this.isSelected(line),
@@ -182,25 +206,13 @@ export class EventGrid {
       });
     }
     this.drawn.show(lines);
-    this.paintDay(first);
+    const pushedBy = store.get(first + 1)?.kind === 'day' ? scroller.offset % lineHeight : 0;
+    this.day.show(scroller.offset === 0 ? undefined : store.get(first), pushedBy);
     const { active } = this;
     if (active !== undefined && active >= first && active < end) {
       this.grid.setAttribute('aria-activedescendant', lineId(active));
     } else this.grid.removeAttribute('aria-activedescendant');
     this.head.match(this.rows);
-  }
-
-  /** The day heading sticks to the top until the next one pushes it away. */
-  private paintDay(first: number): void {
-    const { offset } = this.scroller;
-    const line = this.store.get(first);
-    const day =
-      line?.kind === 'event' ? line.day : line?.kind === 'day' ? toPlainText(line.content) : '';
-    this.day.hidden = offset === 0 || day === '';
-    if (this.day.hidden) return;
-    this.day.replaceChildren(element('span', {}, day));
-    const isPushed = this.store.get(first + 1)?.kind === 'day';
-    this.day.style.transform = `translateY(${isPushed ? -(offset % lineHeight) : 0}px)`;
   }
 
   private wheel(event: WheelEvent): void {
@@ -215,22 +227,31 @@ export class EventGrid {
   }
 
   private reportTop(): void {
-    const { offset, visible } = this.scroller;
-    let top: string | undefined;
-    for (let line = visible.first; offset > 0 && top === undefined && line < visible.end; line++) {
-      const content = this.store.get(line);
-      if (content?.kind === 'event') top = content.id;
-    }
+    const top = this.findTop()?.content;
     const { selected } = this; // it may have loaded after it was selected
-    this.host.savePosition({ top, ...(selected?.kind === 'event' && { selected: selected.id }) });
+    this.host.savePosition({
+      top: top?.kind === 'event' ? top.id : undefined,
+      ...(selected?.kind === 'event' && { selected: selected.id }),
+    });
     this.sendTop();
   }
 
-  /** Sends the scroll position as a line number, not an event id, because the lines may not have arrived yet. */
-  private sendTop(): void {
+  /** The first visible event, or the first visible line if none has loaded; undefined at the start of the table. */
+  private findTop(): VersionedLine | undefined {
     const { offset, visible } = this.scroller;
-    const line = offset > 0 ? visible.first : undefined;
-    this.host.send({ type: 'top', version: this.store.version, line });
+    if (offset === 0) return undefined;
+    for (let line = visible.first; line < visible.end; line++)
+      if (this.store.get(line)?.kind === 'event') return this.lineNow(line);
+    return this.lineNow(visible.first);
+  }
+
+  private sendTop(): void {
+    const top = this.findTop();
+    this.host.send({ type: 'top', row: top && refOf(top) });
+  }
+
+  private lineNow(line: number): VersionedLine {
+    return { version: this.store.version, line, content: this.store.get(line) };
   }
 
   /** Updates the viewport. Keeps the selected row in view when the details pane shrinks the table. */
@@ -248,61 +269,77 @@ export class EventGrid {
   }
 
   private isSelected(line: number): boolean {
-    const { active, anchor } = this;
-    if (active === undefined || anchor === undefined) return false;
+    const { active, anchor, isAllSelected } = this;
+    if (isAllSelected || active === undefined || anchor === undefined) return isAllSelected;
     return line >= Math.min(active, anchor) && line <= Math.max(active, anchor);
   }
 
   private select(line: number, isRange = false): void {
-    const { version } = this.store;
+    this.selectRow(this.lineNow(line), isRange);
+  }
+
+  private selectRow(row: VersionedLine, isRange = false): void {
+    const { version, line, content } = row;
+    this.selectedIn = version;
+    this.isAllSelected = false;
     this.active = line;
     if (!isRange) this.anchor = line;
     // Keep the line clear of the sticky day heading.
     this.scroller.reveal(line, line === 0 ? 0 : lineHeight);
     this.onScroll();
-    const content = this.store.get(line);
     if (content?.kind === 'event') this.host.savePosition({ selected: content.id });
     this.sendTop(); // at once, or the next overview would scroll back
-    this.host.send({ type: 'select', version, line });
+    this.host.send({ type: 'select', row: refOf(row), isRange });
   }
 
-  private click(event: MouseEvent): void {
+  /** Acts on the press, because new events may put another row under the pointer before the release. */
+  private press(event: MouseEvent): void {
+    event.preventDefault(); // keeps the focus on the grid
     this.waitingKeys = [];
-    const target = event.target as Element;
-    const row = target.closest<HTMLElement>('.row');
-    if (row === null) return;
-    const line = Number(row.dataset.line);
+    const { row, target } = this.findTarget(event);
+    this.rightClicked = event.button === 2 ? { row, target } : undefined;
+    if (row === undefined) return;
     this.focus();
-    if (target.closest('.link') !== null) return;
-    if (target.closest('.mark') !== null && row.hasAttribute('aria-expanded')) this.fold(line);
-    this.select(line, event.shiftKey);
+    // On a Mac, Ctrl and a click open the menu, which may be meant for the whole selection.
+    if (event.button !== 0 || (event.ctrlKey && row.isSelected) || target.closest('.link')) return;
+    const isOnFold = target.closest('[aria-expanded] > .mark') !== null;
+    if (event.detail === 2 && !isOnFold) this.enter();
+    else this.selectRow(row, event.shiftKey);
+    if (isOnFold) this.fold(row);
   }
 
-  /** VS Code opens the menu when the event reaches the window. */
-  private openMenu(event: MouseEvent): void {
+  private findTarget(event: MouseEvent): RowTarget {
     const target = event.target as Element;
-    const row = target.closest<HTMLElement>('.rows .row');
-    if (row === null) {
+    return { row: this.drawn.lineAt(target), target };
+  }
+
+  /** VS Code opens the menu when the event reaches the window. Windows sends it only on the release. */
+  private openMenu(event: MouseEvent): void {
+    const { row, target } = this.rightClicked ?? this.findTarget(event);
+    this.rightClicked = undefined;
+    if (row === undefined) {
       event.preventDefault();
       if (target === this.grid) this.openMenuAtSelection();
       return;
     }
-    const line = Number(row.dataset.line);
     this.focus();
-    if (!this.isSelected(line)) this.select(line);
-    const content = this.store.get(line);
+    const hasSeveral = this.isAllSelected || this.active !== this.anchor;
+    // Even if it is selected: the default selection moves on to each new event.
+    if (!(row.isSelected && hasSeveral)) this.selectRow(row);
     this.grid.dataset.vscodeContext = this.menu.open(
-      content?.kind === 'event' ? content : undefined,
+      row.content?.kind === 'event' ? row.content : undefined,
       target.closest('.link')?.textContent,
     );
   }
 
   /** Opens the context menu by a synthetic click on the selected row, because a key press has no useful position. */
   private openMenuAtSelection(): void {
-    if (this.active === undefined) return;
-    this.select(this.active, true);
+    const { active } = this;
+    if (active === undefined) return;
+    this.scroller.reveal(active, active === 0 ? 0 : lineHeight);
+    this.onScroll();
     this.paint();
-    const row = document.getElementById(lineId(this.active));
+    const row = document.getElementById(lineId(active));
     if (row === null) return;
     const { left, width, bottom } = row.getBoundingClientRect();
     const position = { clientX: left + width / 3, clientY: bottom };
@@ -311,18 +348,19 @@ export class EventGrid {
     );
   }
 
-  private fold(line: number, isOpen?: boolean): boolean {
-    const content = this.store.get(line);
+  private fold(row: VersionedLine, isOpen?: boolean): boolean {
+    const { content } = row;
     if (content?.kind !== 'event' || (content.fold !== 'open' && content.fold !== 'closed'))
       return false;
     const next = isOpen ?? content.fold === 'closed';
     if (next === (content.fold === 'open')) return false;
-    this.host.send({ type: 'fold', version: this.store.version, line, isOpen: next });
+    this.host.send({ type: 'fold', row: refOf(row), isOpen: next });
     return true;
   }
 
   private handleKey(event: KeyboardEvent): boolean {
     const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
+    this.rightClicked = undefined; // its release may have missed the table
     const lines = this.content?.lines ?? 0;
     if ((lines === 0 && key !== 'Escape') || altKey) return false;
     const needsEnd = key === 'End' || ((ctrlKey || metaKey) && key.toLowerCase() === 'a');
@@ -342,8 +380,7 @@ export class EventGrid {
           this.copy();
           return true;
         case 'a':
-          this.anchor = 0;
-          this.active = lines - 1;
+          this.isAllSelected = true;
           this.draw();
           return true;
         case 'Home':
@@ -368,9 +405,12 @@ export class EventGrid {
       case 'End':
         return go(lines - 1);
       case 'ArrowRight':
-        return active !== undefined && this.fold(active, true);
+        return active !== undefined && this.fold(this.lineNow(active), true);
       case 'ArrowLeft':
-        return active !== undefined && (this.fold(active, false) || this.selectFoldHeader(active));
+        return (
+          active !== undefined &&
+          (this.fold(this.lineNow(active), false) || this.selectFoldHeader(active))
+        );
       case 'Enter':
         if (active === undefined) return false;
         this.enter();
@@ -420,13 +460,11 @@ export class EventGrid {
   }
 
   private copy(): void {
-    const { active, anchor, store } = this;
-    if (active === undefined || anchor === undefined) return;
-    this.host.send({
-      type: 'copy',
-      version: store.version,
-      first: Math.min(active, anchor),
-      end: Math.max(active, anchor) + 1,
-    });
+    if (this.active !== undefined || this.isAllSelected)
+      this.host.send({ type: 'copy', isAll: this.isAllSelected });
   }
+}
+
+function refOf({ version, line, content }: VersionedLine): RowRef {
+  return rowRefOf(version, line, content);
 }

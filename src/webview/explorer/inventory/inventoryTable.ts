@@ -175,7 +175,9 @@ export class InventoryTable {
     const lines = Array.from({ length: Math.max(0, end - first) }, (_, at) => {
       const line = first + at;
       const y = line * host.lineHeight - scroller.offset;
-      return { line, content: store.get(line), y, isActive: line === active };
+      const content = store.get(line);
+      const key = content?.kind === 'row' ? content.search : undefined;
+      return { line, key, content, y, isActive: line === active };
     });
     this.drawn.show(lines);
     if (active === undefined || active < first || active >= end)
