@@ -12,6 +12,7 @@ import { DetailsView } from './details';
 import detailsStyle from './details.css';
 import style from './events.css';
 import { FacetsView, type FacetHost } from './facets';
+import smallWindowStyle from './smallWindow.css';
 import { Splitter } from './splitter';
 import { EventGrid, type EventGridHost } from './table';
 import tableStyle from './table.css';
@@ -22,6 +23,7 @@ export const eventsStyles = [
   chartStyle,
   tableStyle,
   detailsStyle,
+  smallWindowStyle,
 ];
 
 export interface EventsHost

@@ -6,7 +6,8 @@ const besideQuery = '(width >= 1400px)';
 /** In CSS pixels. */
 const keyStep = 22;
 const minSize = { height: 66, width: 260 };
-const minTableSize = { height: 90, width: 480 };
+/** The height is that of the headings and three rows. Must match the style sheet. */
+const minTableSize = { height: 112, width: 480 };
 
 /** The edge between the table and the details. It is moved by dragging, or with the arrow keys. */
 export class Splitter {
