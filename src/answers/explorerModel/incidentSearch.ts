@@ -5,6 +5,7 @@ import {
   type SearchFault,
   type Term,
   mapLeaves,
+  searchedIncident,
 } from '../../log/search/search';
 import { eventIdAt, eventIdOfRow } from './columns/eventIds';
 import type { ExplorerFacts } from './explorerFacts';
@@ -21,6 +22,12 @@ export function findIncidentById(
     all.find(({ incident }) => incident.id === id) ??
     all.find(({ incident }) => incident.record.possibleIds().includes(id))
   );
+}
+
+/** Whether a link with this search leads out of a stream's tab: an incident belongs to the cluster. */
+export function leavesScope(search: Search, facts: ExplorerFacts): boolean {
+  const located = findIncidentById(searchedIncident(search), facts);
+  return facts.scope !== undefined && located !== undefined;
 }
 
 /** Looks up the `incident:` terms of a search. An unknown id is a fault and matches nothing. */

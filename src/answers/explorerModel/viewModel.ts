@@ -45,6 +45,8 @@ export interface Banner {
     /** `today at 18:31` */
     readonly when: string;
   };
+  /** The search that opens its card in the Findings view, if it has one. */
+  readonly card?: string;
   /** `and 2 more`, on the last one if the Findings view has others. */
   readonly more?: string;
   readonly content: RichText;

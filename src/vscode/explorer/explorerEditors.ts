@@ -158,10 +158,10 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
 
   resolveCustomEditor(document: ExplorerDocument, panel: vscode.WebviewPanel): void {
     const { uri } = document;
-    const tab = new ExplorerTab(panel, document, this.host, async (other, request) => {
+    const tab = new ExplorerTab(panel, document, this.host, async (other, request, isKept) => {
       // In this order, so that the logs stay loaded.
       await this.show(other, request, panel.viewColumn);
-      panel.dispose();
+      if (isKept !== true) panel.dispose();
     });
     tab.request(this.requests.get(uri.toString()) ?? {});
     this.requests.delete(uri.toString());

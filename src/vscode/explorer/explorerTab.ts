@@ -14,13 +14,20 @@ import { searchAround } from '../../answers/explorerModel/surroundings';
 import { sameUri } from '../platform/openTexts';
 import type { SourceLog } from '../decodedText/sourceLogs';
 import { ChangedFile } from '../../sources/files/fileBytes';
-import type { FromPage, PageCommand, PageState, RowItem } from '../../webview/explorer/messages';
+import type {
+  FollowedLink,
+  FromPage,
+  PageCommand,
+  PageState,
+  RowItem,
+} from '../../webview/explorer/messages';
 import { explorerStrings } from '../../webview/explorer/explorerStrings';
 import type { ExplorerDocument } from './explorerSource';
 import { LiveSwitch } from './liveSwitch';
 import type { TabLoading } from './tabLoading';
 import { ModelScheduler } from './modelScheduler';
 import { PageOutbox } from './pageOutbox';
+import { ScopeSwitch, type TabReplacer } from './scopeSwitch';
 import { addLoadingStatus } from './loadingStatus';
 import { expectEchoes } from '../ui/pageEcho';
 import { zoneKey } from '../ui/panelPage';
@@ -33,7 +40,7 @@ import type { TabContext } from './tabView';
 import { TabViews } from './tabViews';
 import type { TabHost } from './tabHost';
 import type { TabRequest } from './tabRequest';
-import { explorerUri, parseStreamScope } from '../addresses/explorerAddress';
+import { parseStreamScope } from '../addresses/explorerAddress';
 
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
@@ -53,6 +60,7 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly searches: TabSearches;
   private readonly notes: TabNotes;
   private readonly actions: TabActions;
+  private readonly scopeSwitch: ScopeSwitch;
   private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
   private searchText: string;
   /** Whether to restore the page's saved state. False once a command has set the search. */
@@ -62,6 +70,8 @@ export class ExplorerTab implements vscode.Disposable {
   /** True until the page first loads. VS Code queues messages until then. */
   private isFirstLoad = true;
   private focus: PageCommand | undefined;
+  /** The link that has led here from a stream's tab, until the page is told. */
+  private followed: FollowedLink | undefined;
   private currentHsms: readonly string[] | undefined;
   private loadAbort = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
@@ -73,8 +83,7 @@ export class ExplorerTab implements vscode.Disposable {
     private readonly panel: vscode.WebviewPanel,
     readonly document: ExplorerDocument,
     private readonly host: TabHost,
-    /** Opens another explorer in this one's place. */
-    private readonly replaceWith: (uri: vscode.Uri, request: TabRequest) => Promise<void>,
+    replaceWith: TabReplacer,
   ) {
     const { uri, source } = document;
     const { loading, nowMs } = source;
@@ -123,6 +132,7 @@ export class ExplorerTab implements vscode.Disposable {
       this.outbox,
     );
     this.table = new TabTable(context, () => this.show());
+    this.scopeSwitch = new ScopeSwitch(context, document, live, replaceWith);
     this.notes = new TabNotes(context, this.table);
     const { table, searches } = this;
     this.actions = new TabActions(context, {
@@ -275,6 +285,9 @@ export class ExplorerTab implements vscode.Disposable {
     const { search, mayKeepSearch, event, isLinked, live, readAction, focus, view } = request;
     if (view !== undefined || event !== undefined) this.views.choose(view ?? 'events');
     if (search !== undefined) this.mayRestore = false;
+    if (request.followed !== undefined && this.scheduler.appliedLogs !== undefined)
+      this.scopeSwitch.keep(this.searchText);
+    this.followed = request.followed ?? this.followed;
     const isKept = mayKeepSearch === true && this.table.lineOf(event) !== undefined;
     this.setSearch(isKept ? this.searchText : (search ?? this.searchText));
     if (event !== undefined) this.table.select(event);
@@ -346,8 +359,13 @@ export class ExplorerTab implements vscode.Disposable {
       case 'view':
         this.views.receive(message);
         break;
-      case 'showEvents':
-        this.request({ search: message.search, event: message.event });
+      case 'follow':
+        this.scopeSwitch
+          .follow(message.link, message.event)
+          .catch((error: unknown) => this.fail(error));
+        break;
+      case 'backToScope':
+        this.scopeSwitch.goBack(message.link).catch((error: unknown) => this.fail(error));
         break;
       case 'action':
         this.actions.run(message.id);
@@ -366,15 +384,9 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   private leaveScope(): Promise<void> {
-    const { live, table, views } = this;
+    const { table, views } = this;
     const event = views.current === 'events' ? table.detailedId : undefined;
-    return this.replaceWith(explorerUri(this.document.address), {
-      search: this.searchText,
-      view: views.current,
-      event,
-      // The cluster's tab may be open and live already.
-      ...(live.mode !== 'off' && { live: live.mode === 'paused' ? 'on' : live.mode }),
-    });
+    return this.scopeSwitch.leave({ search: this.searchText, view: views.current, event });
   }
 
   private restore(state: PageState): void {
@@ -431,6 +443,7 @@ export class ExplorerTab implements vscode.Disposable {
     if (!this.isReady) return;
     this.views.update();
     if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });
-    this.focus = undefined;
+    if (this.followed !== undefined) this.outbox.send({ type: 'followed', link: this.followed });
+    this.focus = this.followed = undefined;
   }
 }

@@ -92,6 +92,8 @@ export type ToPage =
   | { readonly type: 'reveal'; readonly version: number; readonly line: number }
   | { readonly type: 'command'; readonly command: PageCommand }
   | { readonly type: 'showView'; readonly view: ViewId }
+  /** A link in the tab of a stream has led here. */
+  | { readonly type: 'followed'; readonly link: FollowedLink }
   | { readonly type: 'badge'; readonly view: ModuleViewId; readonly badge: Badge | undefined }
   | { readonly type: 'view'; readonly view: ModuleViewId; readonly message: unknown }
   | { readonly type: 'rowMenu'; readonly item: RowItem }
@@ -109,6 +111,10 @@ export interface FollowedLink {
   readonly to: string;
   /** The view that it was in. */
   readonly view: ViewId;
+  /** The view that it leads to, if not Events. */
+  readonly toView?: ViewId | undefined;
+  /** The scope of the tab that it was in, if it led out of that. */
+  readonly streams?: readonly string[] | undefined;
 }
 
 /** The state that survives a reload. */
@@ -134,8 +140,10 @@ export type FromPage =
   | { readonly type: 'ready'; readonly state: PageState | undefined }
   | { readonly type: 'showView'; readonly view: ViewId }
   | { readonly type: 'view'; readonly view: ModuleViewId; readonly message: unknown }
-  /** Shows a search in the Events view, and selects an event by its id. */
-  | { readonly type: 'showEvents'; readonly search: string; readonly event?: string | undefined }
+  /** Runs the search of a link, and selects an event by its id. */
+  | { readonly type: 'follow'; readonly link: FollowedLink; readonly event?: string | undefined }
+  /** Returns to the tab of the link's streams. */
+  | { readonly type: 'backToScope'; readonly link: FollowedLink }
   /** With `caret`, it also asks for suggestions. */
   | { readonly type: 'search'; readonly text: string; readonly caret?: number | undefined }
   /** Adds a search to the history. */

@@ -98,6 +98,7 @@ class Page {
       saveState: (change) => this.setState(change),
       showEvents: (search, event) => this.follow(search, event),
       showFindings: () => this.choose('findings'),
+      openCard: (search) => this.follow(search, undefined, 'findings'),
       dropFilter: () => this.dropFilter(),
     });
     for (const id of viewIds) {
@@ -165,6 +166,10 @@ class Page {
       case 'showView':
         this.choose(message.view);
         break;
+      case 'followed':
+        this.addToTrail(message.link);
+        this.showBack();
+        break;
       case 'badge':
         this.tabs.showBadge(message.view, message.badge);
         break;
@@ -220,12 +225,12 @@ class Page {
     this.diagnosis.hidden = !isHere || overview?.diagnosis === undefined;
   }
 
-  /** The link that led to the Events view, as long as the user has only added terms to its search. */
+  /** The link that led to this view, as long as the user has only added terms to its search. */
   private get followed(): FollowedLink | undefined {
     const link = this.state.trail?.at(-1);
     const { search } = this.state;
     const isThere = search === link?.to || search.startsWith(`${link?.to ?? ''} `);
-    return isThere && this.view === 'events' ? link : undefined;
+    return isThere && ['events', link?.toView].includes(this.view) ? link : undefined;
   }
 
   private showBack(): void {
@@ -317,18 +322,17 @@ class Page {
     event.stopPropagation();
   }
 
-  private follow(search: string, event?: string): void {
-    const { view } = this;
-    const earlier = this.state.trail?.slice(1 - maxTrail) ?? [];
-    if (search !== this.search.text || view !== 'events')
-      this.setState({ trail: [...earlier, { from: this.search.text, to: search, view }] });
-    this.choose('events');
-    this.events.focus();
-    this.send(
-      event === undefined
-        ? { type: 'search', text: search }
-        : { type: 'showEvents', search, event },
-    );
+  private follow(search: string, event?: string, toView: ViewId = 'events'): void {
+    const link = { from: this.search.text, to: search, view: this.view, toView };
+    if (link.from !== search || link.view !== toView) this.addToTrail(link);
+    this.choose(toView);
+    this.views.get(toView)?.expectLink?.();
+    this.focusView();
+    this.send({ type: 'follow', link, event });
+  }
+
+  private addToTrail(link: FollowedLink): void {
+    this.setState({ trail: [...(this.state.trail?.slice(1 - maxTrail) ?? []), link] });
   }
 
   private goBack(): void {
@@ -336,6 +340,10 @@ class Page {
     const link = trail.at(-1);
     if (link === undefined) return;
     this.setState({ trail: trail.slice(0, -1) });
+    if (link.streams !== undefined) {
+      this.send({ type: 'backToScope', link });
+      return;
+    }
     this.send({ type: 'search', text: link.from });
     this.choose(link.view);
     this.focusView();

@@ -26,6 +26,8 @@ export interface PageView<Received = unknown> {
   receive(message: Received): void;
   /** Receives every overview, also while the view is hidden. */
   showOverview?(overview: Overview): void;
+  /** A link has led here, and the result of its search follows. */
+  expectLink?(): void;
   focus(): void;
 }
 

@@ -68,6 +68,11 @@ describe("the explorer's page in a browser of its own", () => {
   }
 
   const firstRow = { version: 1, line: 1, id: 'fold 03:14:13 payments_app' };
+  /** Waits until the page follows a link from the Events view without a search. */
+  function waitForLink(to: string): Promise<void> {
+    return waitForMessage('follow', { link: { from: '', to, view: 'events', toView: 'events' } });
+  }
+
   const row = (text: string) => page.locator('.rows .row', { hasText: text });
 
   for (const theme of ['dark', 'light', 'high contrast'] as const) {
@@ -175,9 +180,9 @@ describe("the explorer's page in a browser of its own", () => {
     await page.keyboard.press('Alt+Enter');
     await waitForMessage('term', { term: 'by:security_officer', not: true });
     await row('Changed the password').getByText('payments_app').click();
-    await waitForMessage('search', { text: 'user:payments_app' });
+    await waitForLink('user:payments_app');
     await page.getByRole('button', { name: 'Show events' }).click();
-    await waitForMessage('search', { text: 'user:payments_app is:failed' });
+    await waitForLink('user:payments_app is:failed');
     await page.getByRole('button', { name: '5 more' }).click();
     assert.equal(await page.getByRole('combobox').inputValue(), 'by:');
   });
@@ -393,7 +398,7 @@ describe("the explorer's page in a browser of its own", () => {
     const { x, y } = (await row('Exported').getByRole('button').boundingBox())!;
     const withLabel = await page.screenshot({ clip: { x, y, width: 80, height: 16 } });
     await page.mouse.click(x + 60, y + 8);
-    await waitForMessage('search', { text: 'key:262153' });
+    await waitForLink('key:262153');
     await page.mouse.move(0, 0);
     await page.evaluate(
       "document.querySelector('.selected .what .link').textContent = 'payments-wrap-payments'",

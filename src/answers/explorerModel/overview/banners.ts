@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatLevel } from '../../../cluster/findings/rules/ruleWording';
 import { searchedIncident } from '../../../log/search/search';
+import { incidentTerm } from '../../../log/search/searchTerms';
 import { listClientFindings, type ClientFinding } from '../client/clientFindings';
 import { type ExplorerFacts, findLogsEnd } from '../explorerFacts';
 import { spanSeveralClusters } from '../exploredLog';
@@ -75,6 +76,7 @@ function incidentBanner(located: LocatedIncident, facts: ExplorerFacts): Banner 
       badge: formatLevel(level),
       when: isOngoing ? l10n.t('{0}, {1}', start, formatOngoing(findLogsEnd(facts))) : start,
     },
+    card: incidentTerm(incident.id),
     content: [{ text: headline, look: 'strong' }],
     level: toneOf(incident),
     search,
@@ -85,5 +87,6 @@ function incidentBanner(located: LocatedIncident, facts: ExplorerFacts): Banner 
 function clientBanner(finding: ClientFinding): Banner {
   const { headline, sentence, meaning, advice, level, search, link } = finding;
   const text = `${sentence} ${meaning || advice}`.trim();
-  return { content: [{ text: `${headline}: `, look: 'strong' }, { text }], level, search, link };
+  const content = [{ text: `${headline}: `, look: 'strong' } as const, { text }];
+  return { card: search, content, level, search, link };
 }

@@ -6,6 +6,7 @@ import { formatTerm, incidentTerm } from '../../../log/search/searchTerms';
 import type { Steps } from '../../../log/collections/slices';
 import type { TimeFormatter } from '../timeFormatter';
 import type { EventSet } from '../columns/eventSet';
+import type { StreamScope } from '../streamScope';
 import { searchAround } from '../surroundings';
 import { locateIncidentEvents, type IncidentEvents, type MergedLogs } from './incidentEvents';
 import { asksForTerm } from '../../../log/search/searchEdits';
@@ -17,6 +18,8 @@ export interface LocatedIncident extends IncidentEvents {
   readonly toUsecs: number;
   /** The search for its events. If it has none, like a call in CloudTrail, for those around its time. */
   readonly search: string;
+  /** Whether its link leads from a stream's tab to the cluster's. */
+  readonly leavesScope: boolean;
 }
 
 export interface LocatedIncidents {
@@ -28,14 +31,14 @@ export interface LocatedIncidents {
 /** Looks up the events of the incidents, once for all searches. Keeps the verdict's order. */
 export function* locateIncidents(
   { incidents }: Verdict,
-  facts: MergedLogs,
+  facts: MergedLogs & { readonly scope?: StreamScope | undefined },
 ): Steps<LocatedIncidents> {
   const all: LocatedIncident[] = [];
   for (const incident of incidents) {
     const own = yield* locateIncidentEvents(incident, facts);
     const { id, lastUsecs: toUsecs } = incident;
     const search = own.events.length > 0 ? incidentTerm(id) : searchAround(own.fromUsecs, toUsecs);
-    all.push({ ...own, incident, toUsecs, search });
+    all.push({ ...own, incident, toUsecs, search, leavesScope: facts.scope !== undefined });
   }
   return {
     incidents: all.filter(({ incident }) => incident.review === undefined),
@@ -45,11 +48,13 @@ export function* locateIncidents(
 
 /** The label of the link to an incident's `search`. */
 export function showEventsLabel(
-  { events: { length } }: LocatedIncident,
+  { events: { length }, leavesScope }: LocatedIncident,
   format: TimeFormatter,
 ): string {
   if (length === 0) return l10n.t('Show surrounding events');
-  return format.plural(length, 'Show 1 event', 'Show {0} events');
+  return leavesScope
+    ? format.plural(length, 'Show 1 event in the cluster', 'Show {0} events in the cluster')
+    : format.plural(length, 'Show 1 event', 'Show {0} events');
 }
 
 /** What a search needs to know of an incident or a finding. */

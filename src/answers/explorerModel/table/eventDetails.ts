@@ -206,7 +206,8 @@ function incidentFacts(
     step < 0 || steps.length < 2
       ? l10n.t('Show its events')
       : l10n.t('Step {0} of {1}', step + 1, steps.length);
-  const value = [{ text, search: located.search }, { text: ` · ${headline}` }];
+  const label = located.leavesScope ? l10n.t('{0} in the cluster', text) : text;
+  const value = [{ text: label, search: located.search }, { text: ` · ${headline}` }];
   return [{ label: l10n.t('Incident'), value, isWide: true }];
 }
 

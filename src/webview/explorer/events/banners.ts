@@ -5,6 +5,8 @@ import { renderRichText, type LinkHost } from '../richText';
 
 export interface BannerHost extends LinkHost {
   readonly showFindings: () => void;
+  /** Follows a link to the card that a search chooses in the Findings view. */
+  readonly openCard: (search: string) => void;
 }
 
 /** The sentences above the chart. The top incident takes at most two lines, however long it is. */
@@ -23,18 +25,18 @@ export class Banners {
   }
 
   private renderBanner(finding: Banner, currentSearch: string): HTMLElement {
-    const { incident, content, level, more, search, link } = finding;
+    const { incident, card, content, level, more, search, link } = finding;
     const { host } = this;
-    const banner = element(
-      'p',
-      { class: level },
-      levelIcon(level),
-      element(
-        'span',
-        { class: 'sentence', title: toPlainText(content) },
-        ...renderRichText(content, host),
-      ),
+    const sentence = element(
+      'span',
+      { class: 'sentence', title: toPlainText(content) },
+      ...renderRichText(content, host),
     );
+    const headline =
+      card === undefined
+        ? sentence
+        : button(sentence, () => host.openCard(card), { class: 'opensCard' });
+    const banner = element('p', { class: level }, levelIcon(level), headline);
     if (incident !== undefined) {
       const { badge, when } = incident;
       banner.classList.add('isIncident');

@@ -53,13 +53,18 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   receive(message: ToFindings): void {
-    if (JSON.stringify(message) === JSON.stringify(this.displayed)) return;
-    const isFirst = this.displayed?.findings.verdict === undefined;
-    this.displayed = message;
-    this.draw();
-    if (isFirst) this.root.scrollTop = this.state.scrollTop ?? 0;
+    if (JSON.stringify(message) !== JSON.stringify(this.displayed)) {
+      const isFirst = this.displayed?.findings.verdict === undefined;
+      this.displayed = message;
+      this.draw();
+      if (isFirst) this.root.scrollTop = this.state.scrollTop ?? 0;
+      this.announce(message);
+    }
     this.reveal(message.findings);
-    this.announce(message);
+  }
+
+  expectLink(): void {
+    this.revealed = undefined;
   }
 
   /** Expands and scrolls to the searched incident, once. This is how a link to an incident opens it. */
@@ -72,6 +77,8 @@ class FindingsView implements PageView<ToFindings> {
     const card = this.partOf(chosen);
     card?.scrollIntoView({ block: 'nearest' });
     this.revealed = card?.dataset.key;
+    if (card === undefined || !this.root.contains(document.activeElement)) return;
+    card.querySelector<HTMLElement>('.disclosure')?.focus({ preventScroll: true });
   }
 
   showOverview({ empty }: Overview): void {
