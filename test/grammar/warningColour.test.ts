@@ -1,6 +1,9 @@
 import * as assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import * as path from 'node:path';
 import { readBuiltInThemes } from '../host/colourThemes';
 import { pageThemes } from '../host/pageThemes';
+import { projectRoot } from '../host/projectPaths';
 import { skip } from '../host/skips';
 import { contrast } from '../window/colours';
 
@@ -42,5 +45,15 @@ describe('the colour of warnings', () => {
         );
     });
     assert.deepEqual(faint, []);
+  });
+
+  it('never comes from a colour that a built-in theme makes olive', () => {
+    const folder = path.join(projectRoot, 'src', 'webview');
+    const using = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.css'))
+      .filter((file) =>
+        /list-warningForeground|charts-yellow/.test(readFileSync(path.join(folder, file), 'utf8')),
+      );
+    assert.deepEqual(using, []);
   });
 });
