@@ -204,6 +204,8 @@ export interface EventLineView {
   readonly kind: 'event';
   /** Stable across searches. */
   readonly id: string;
+  /** The id of a fold's oldest event, which stays the same while the fold grows. */
+  readonly firstId?: string;
   /** For the sticky day heading. */
   readonly day: string;
   readonly time: string;

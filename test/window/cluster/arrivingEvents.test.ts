@@ -96,8 +96,12 @@ for (const origin of ['Live', 'a growing file'] as const) {
       assert.equal(await explorer.search.inputValue(), 'user:cyd');
     });
 
-    it('applies a filter that was redrawn', async () => {
+    it('keeps the element of a fold that grows, and applies a filter that was redrawn', async () => {
       await explore();
+      await arrive('again');
+      const row = await explorer.row('again').elementHandle();
+      await arrive('again');
+      await until('the row counts both logins', async () => (await row.innerText()).includes('2×'));
       await clickSlowly(explorer.page.locator('.facets').getByRole('button', { name: 'twice' }));
       await explorer.waitForCoverage(/^2 of /);
     });

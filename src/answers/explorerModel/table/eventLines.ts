@@ -44,7 +44,8 @@ export function buildFoldLine(context: TableContext, fold: number, isOpen: boole
       : formatRepetition(line, findRegularPause(context, line), order, format);
   const state = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
   const view = buildEventLine(context, line.representative, line.kind, what, line.hsms, repeated);
-  return markIncident({ ...view, fold: state }, context.incidentMarks.inFold(folds, fold));
+  const firstId = eventIdAt(context.logs, folds.events, folds.firstPosition(fold));
+  return markIncident({ ...view, fold: state, firstId }, context.incidentMarks.inFold(folds, fold));
 }
 
 /** The line for one event inside an open fold. */

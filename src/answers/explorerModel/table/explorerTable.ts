@@ -146,7 +146,8 @@ export class ExplorerTable {
       facts.format,
     );
     const state = this.openClientFolds.has(fold) ? 'open' : 'closed';
-    return buildClientLine(facts, position, state, repeated);
+    const firstId = facts.clients.rows.idOf(Math.min(position, end));
+    return { ...buildClientLine(facts, position, state, repeated), firstId };
   }
 
   private clientPosition({ fold, inner = -1 }: Row): number {

@@ -21,10 +21,10 @@ export function lineId(line: number): string {
   return `line-${line}`;
 }
 
-/** Identifies a row among those on screen. */
+/** Identifies a row among those on screen. A fold keeps its key while it grows, opens and closes. */
 export function rowKey(line: TableLine): string | undefined {
   if (line.kind !== 'event') return line.kind === 'gap' ? line.id : undefined;
-  return line.fold === 'inner' ? `inner ${line.id}` : line.id;
+  return line.fold === 'inner' ? `inner ${line.id}` : (line.firstId ?? line.id);
 }
 
 /** Renders a line as a row, or a placeholder while it loads. */
