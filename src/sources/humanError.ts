@@ -7,6 +7,7 @@ export type Remedy =
   | 'editConnection'
   | 'changeRegion'
   | 'addConnection'
+  | 'checkLogs'
   | 'showLog'
   | 'openLargeLog'
   | 'query';
@@ -33,6 +34,7 @@ interface HumanErrorOptions extends ErrorOptions {
   readonly summary?: ErrorSummary | undefined;
   readonly terminal?: string | undefined;
   readonly connection?: string | undefined;
+  readonly logGroup?: string | undefined;
   readonly nature?: ErrorNature | undefined;
 }
 
@@ -45,8 +47,10 @@ export class HumanError extends Error {
   readonly summary: ErrorSummary | undefined;
   /** The command that signs in or completes the profile. */
   readonly terminal: string | undefined;
-  /** The name of the connection, for the `changeRegion` remedy. */
+  /** The name of the connection, for the remedies `changeRegion` and `checkLogs`. */
   readonly connection: string | undefined;
+  /** For the remedy `checkLogs`. */
+  readonly logGroup: string | undefined;
   /** Undefined if the caller cannot recover. */
   readonly nature: ErrorNature | undefined;
 
@@ -63,6 +67,7 @@ export class HumanError extends Error {
     this.summary = options?.summary;
     this.terminal = options?.terminal;
     this.connection = options?.connection;
+    this.logGroup = options?.logGroup;
     this.nature = options?.nature;
   }
 }

@@ -8,6 +8,7 @@ import { type DeletedStream, identityOf } from '../../sources/fetch/streamFolder
 import { HumanError } from '../../sources/humanError';
 import type { Cluster, LogStream } from '../../sources/model/logGroup';
 import { listAllStreams, readFirstPage, type LogSource } from '../../sources/model/logSource';
+import { explainIfUnlogged } from '../../sources/noLogs/unloggedCluster';
 import { settleMs } from '../../sources/cache/streamCache';
 import {
   allTime,
@@ -75,7 +76,9 @@ export class ClusterStreams {
   async list(signal: AbortSignal): Promise<readonly LogStream[]> {
     // Take the names before listing: a stream that a tail adds meanwhile must not be removed.
     const obsolete = new Set(this.logs.names);
-    const streams = await listAllStreams(this.access.source(), this.access.cluster, signal);
+    const [source, { cluster }] = [this.access.source(), this.access];
+    const listing = listAllStreams(source, cluster, signal);
+    const streams = await explainIfUnlogged(listing, source, cluster, signal);
     const listed = new Map<string, StreamProgress>();
     for (const stream of streams) {
       const known = this.listed?.get(stream.name);

@@ -16,13 +16,14 @@ import { healthStrings } from '../../webview/health/healthStrings';
 import { formatHealthCsv, decodePngUrl } from './healthExport';
 import { buildHealthPage, spanLengthMs } from './healthPage';
 import { loadHealthParts } from './pageLoading';
-import { loadTimelineEvents } from './timelineLoading';
+import { type LoadedEvents, loadTimelineEvents } from './timelineLoading';
 import {
   buildTimelineEvents,
   type TimelineEvents,
   type TimelineEventLocation,
   type EventSources,
 } from './timelineEvents';
+import { executeCommand } from '../platform/commandIds';
 import { showPage, zoneKey } from '../ui/panelPage';
 import { type Cluster, clusterLabel } from '../../sources/model/logGroup';
 import type { MsRange } from '../../log/time/units';
@@ -121,6 +122,11 @@ export class HealthView implements vscode.Disposable {
         }
         return;
       }
+      case 'checkLogs': {
+        const { connection, cluster } = this.viewed;
+        await executeCommand('cloudhsm.checkLogs', { connection, logGroup: cluster.logGroup });
+        return;
+      }
       case 'csv':
         if (this.page !== undefined) {
           await this.host.actions.save(this.viewed, {
@@ -150,21 +156,20 @@ export class HealthView implements vscode.Disposable {
       const range = { from: health.nowMs() - spanLengthMs[span], to: health.nowMs() };
       const { cluster } = this.viewed;
       let page: HealthPage | undefined;
-      let loaded:
-        | { readonly events: TimelineEvents; readonly notes: readonly string[] }
-        | undefined;
+      let loaded: (LoadedEvents & { readonly events: TimelineEvents }) | undefined;
       // A new page clears the timeline, so the timeline follows each page.
       const showEvents = (): void => {
         if (page === undefined || loaded === undefined) return;
-        this.events = loaded.events;
-        this.send({ type: 'timeline', timeline: loaded.events.timeline, notes: loaded.notes });
+        const { events, notes, hasNoLogs } = loaded;
+        this.events = events;
+        this.send({ type: 'timeline', timeline: events.timeline, notes, hasNoLogs });
       };
       await Promise.all([
         this.showEach(
           loadTimelineEvents(source, health, cluster, range, signal, timeout),
           (read) => {
-            const { streams, trail, trailCutAtMs, notes } = read;
-            loaded = { events: buildTimelineEvents(streams, trail, trailCutAtMs), notes };
+            const { streams, trail, trailCutAtMs } = read;
+            loaded = { ...read, events: buildTimelineEvents(streams, trail, trailCutAtMs) };
             showEvents();
           },
         ),

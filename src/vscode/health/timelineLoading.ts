@@ -13,6 +13,7 @@ import { systemClock } from '../../sources/clock';
 import { findActiveStreams } from '../../sources/fetch/activeStreams';
 import type { LogSource } from '../../sources/model/logSource';
 import { collectPages } from '../../sources/model/listPage';
+import { explainIfUnlogged } from '../../sources/noLogs/unloggedCluster';
 import type { Cluster } from '../../sources/model/logGroup';
 import type { MsRange } from '../../log/time/units';
 import { type StartTimeout, yieldWhenReady } from './pageLoading';
@@ -32,6 +33,8 @@ export interface LoadedEvents {
   readonly trail: readonly TrailEvent[];
   /** CloudTrail is incomplete before this time (Unix ms); undefined if complete. */
   readonly trailCutAtMs: number | undefined;
+  /** Whether the cluster has no log group, or no stream in it. */
+  readonly hasNoLogs: boolean;
   readonly notes: readonly string[];
   readonly causes: readonly unknown[];
 }
@@ -60,7 +63,11 @@ export async function* loadTimelineEvents(
       streams: streams.value?.logs ?? [],
       trail: (trail?.events ?? []).filter((event) => mayConcern(event, clusterId(cluster))),
       trailCutAtMs: read === undefined ? range.to : trail?.cutAtMs,
+      hasNoLogs:
+        streams.value?.isEmpty ??
+        streams.causes.some((one) => asHumanError(one).remedy === 'checkLogs'),
       notes: [
+        ...(streams.value?.isEmpty === true ? [l10n.t('This cluster has no logs.')] : []),
         ...new Set(causes.map((cause) => asHumanError(cause).message)),
         ...(streams.value?.isCut === true ? [cutNote()] : []),
         ...(read === undefined ? [l10n.t('CloudTrail is still being read.')] : []),
@@ -74,6 +81,8 @@ export async function* loadTimelineEvents(
 interface StreamLogs {
   readonly logs: readonly StreamLog[];
   readonly isCut: boolean;
+  /** Whether the log group has no streams at all. */
+  readonly isEmpty: boolean;
   /** The errors of the streams that were only partly read. */
   readonly causes: readonly unknown[];
 }
@@ -107,7 +116,8 @@ async function fetchStreamLogs(
   range: MsRange,
   signal: AbortSignal,
 ): Promise<StreamLogs> {
-  const listed = await collectPages(source.streams(cluster, signal));
+  const listing = collectPages(source.streams(cluster, signal));
+  const listed = await explainIfUnlogged(listing, source, cluster, signal);
   const hsms = listed.filter(({ kind }) => kind === 'hsm');
   const options = { source, clock: systemClock, signal };
   const { active, unknown, unasked } = await findActiveStreams(hsms, range, options);
@@ -150,5 +160,5 @@ async function fetchStreamLogs(
     cutAtMs: range.to,
   }));
   logs.push(...others);
-  return { logs, causes, isCut };
+  return { logs, causes, isCut, isEmpty: listed.length === 0 };
 }

@@ -103,19 +103,17 @@ export class BranchRows {
   }
 
   private async streamNodes(node: ClusterNode): Promise<TreeNode[]> {
-    const { nowMs } = this.options;
-    const streams = node.hasLogGroup
-      ? await this.list(node, node.streams)
-      : noLogsReasons(node, nowMs()).map((reason): NoLogsNode => ({
-          kind: 'noLogs',
-          parent: node,
-          reason,
-        }));
-    if (node.streams.isStopped) return streams;
+    const listed = node.hasLogGroup ? await this.list(node, node.streams) : [];
+    if (node.streams.isStopped) return listed;
+    const reasons = noLogsReasons(node, this.options.nowMs()).map((reason): NoLogsNode => ({
+      kind: 'noLogs',
+      parent: node,
+      reason,
+    }));
     const health = node.health === undefined ? [] : [node.health];
     const accepted = hsmsWithoutStreams(node).filter(({ id }) => node.streams.accepts(id));
     const hsms = accepted.map((hsm): HsmNode => ({ kind: 'hsm', parent: node, hsm }));
-    return [...health, ...streams, ...hsms];
+    return [...health, ...listed, ...reasons, ...hsms];
   }
 
   private async list<Item extends ClusterNode | StreamNode>(

@@ -173,5 +173,5 @@ const noLogsMessages: Readonly<Record<NoLogsNode['reason'], [label: string, sent
     'CloudHSM cannot write logs without the service-linked role AWSServiceRoleForCloudHSM.',
   ],
   region: ['Wrong region?', 'This connection reads {0}. The log group may also have been deleted.'],
-  check: ['Check why', 'there are no logs, step by step'],
+  check: ['Why Are There No Logs?', 'Checks each step.'],
 };

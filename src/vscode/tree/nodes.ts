@@ -67,7 +67,7 @@ export interface HsmNode {
   readonly hsm: HsmFacts;
 }
 
-/** A possible reason why a cluster has no log group, or the link to the check. */
+/** A possible reason why a cluster has no streams, or the link to the check. */
 export interface NoLogsNode {
   readonly kind: 'noLogs';
   readonly parent: ClusterNode;

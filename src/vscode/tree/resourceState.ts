@@ -8,6 +8,7 @@ import {
 import { defaultLogGroupPrefix } from '../../sources/model/connection';
 import type { Cluster } from '../../sources/model/logGroup';
 import { type ClusterNode, type ConnectionNode, type NoLogsNode, type StreamNode } from './nodes';
+import { isMissingGroup } from '../../sources/noLogs/unloggedCluster';
 import { logGroupNameOf } from '../../sources/model/arn';
 
 /**
@@ -90,15 +91,21 @@ export function hsmsWithoutStreams({
   return hsms.filter(({ id }) => !names.has(id));
 }
 
-/** Possible reasons for a missing log group, likeliest first, followed by the check. */
-export function noLogsReasons(
-  { cluster, connection }: ClusterNode,
-  nowMs: number,
-): readonly NoLogsNode['reason'][] {
-  const facts = connection.facts.of(cluster);
-  if (facts?.hsms.length === 0) return ['noHsm', 'check'];
+/** Possible reasons why a cluster has no streams, likeliest first, followed by the check. */
+export function noLogsReasons(node: ClusterNode, nowMs: number): readonly NoLogsNode['reason'][] {
+  if (node.hasLogGroup && !lacksStreams(node)) return [];
+  const facts = node.connection.facts.of(node.cluster);
+  if (facts?.hsms.length === 0 && facts.state !== 'DELETED') return ['noHsm', 'check'];
+  if (node.hasLogGroup) return ['check'];
   const created = facts?.createdMs;
   if (created !== undefined && nowMs - created < dayMs) return ['new', 'role', 'check'];
   if (created !== undefined && created < automaticRoleSince) return ['role', 'region', 'check'];
   return ['new', 'role', 'region', 'check'];
+}
+
+/** Whether a listed log group has turned out to be empty or gone. */
+function lacksStreams({ streams }: ClusterNode): boolean {
+  const { error, filter, hasMore, loaded } = streams;
+  if (error !== undefined) return isMissingGroup(error);
+  return filter === undefined && !hasMore && loaded.length === 0;
 }

@@ -28,7 +28,7 @@ interface Button {
 }
 
 export function remedyButton(
-  { remedy, terminal, connection }: HumanError,
+  { remedy, terminal, connection, logGroup }: HumanError,
   retry?: () => unknown,
 ): Button | undefined {
   const command = (title: string, id: CommandId, ...args: readonly unknown[]): Button => ({
@@ -51,6 +51,10 @@ export function remedyButton(
       return command(vscode.l10n.t('Change Region…'), 'cloudhsm.changeRegion', connection);
     case 'addConnection':
       return command(vscode.l10n.t('Add Connection'), 'cloudhsm.addConnection');
+    case 'checkLogs': {
+      const address = logGroup === undefined ? undefined : { connection, logGroup };
+      return command(vscode.l10n.t('Why Are There No Logs?'), 'cloudhsm.checkLogs', address);
+    }
     case 'showLog':
       return command(vscode.l10n.t('Show Extension Output'), 'cloudhsm.showLog');
     case 'openLargeLog':

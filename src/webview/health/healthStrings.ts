@@ -50,6 +50,7 @@ export function healthStrings() {
     newestEvents: l10n.t('{0} events, the newest {1} of them here', '{0}', '{1}'),
     failed: l10n.t('failed'),
     noEvents: l10n.t('No failures or changes in this time.'),
+    checkLogs: l10n.t('Why Are There No Logs?'),
     yes: l10n.t('yes'),
     healthy: l10n.t('healthy'),
     unhealthy: l10n.t('unhealthy'),

@@ -121,6 +121,8 @@ export type ToPage =
       readonly type: 'timeline';
       readonly timeline: HealthTimeline;
       readonly notes: readonly string[];
+      /** Offers to check why. */
+      readonly hasNoLogs?: boolean;
     };
 
 export type FromPage =
@@ -132,6 +134,7 @@ export type FromPage =
   | { readonly type: 'open'; readonly row: number }
   /** Unix ms. */
   | { readonly type: 'openRange'; readonly from: number; readonly to: number }
+  | { readonly type: 'checkLogs' }
   | { readonly type: 'csv' }
   /** The picture as a data URL. */
   | { readonly type: 'png'; readonly url: string };

@@ -113,6 +113,7 @@ class Page {
       case 'timeline':
         this.showReadTime();
         this.showNotes([...(this.page?.notes ?? []), ...message.notes]);
+        if (message.hasNoLogs === true) this.offerLogCheck();
         this.showTimeline(message.timeline, message.notes.length > 0);
         break;
     }
@@ -257,6 +258,11 @@ class Page {
 
   private showNotes(notes: readonly string[]): void {
     this.notes.replaceChildren(...notes.map((note) => element('p', {}, note)));
+  }
+
+  private offerLogCheck(): void {
+    const check = (): void => this.send({ type: 'checkLogs' });
+    this.notes.append(element('p', {}, button(this.strings.checkLogs, check, { class: 'link' })));
   }
 
   private showLegend(): void {

@@ -86,12 +86,12 @@ describe('the tree of clusters in the window', () => {
         'Cluster too new?',
         'Service role missing?',
         'Wrong region?',
-        'Check why',
+        'Why Are There No Logs?',
         'hsm-quiet',
       ],
     );
     await takePicture(window(), 'tree-no-logs');
-    await (await window().treeRow('Check why')).click();
+    await (await window().treeRow('Why Are There No Logs?')).click();
     await window().page.locator('.tab.active', { hasText: 'Preview' }).waitFor();
     await takePicture(window(), 'tree-no-logs-check');
   });

@@ -14,8 +14,8 @@ import type { ClusterAddress } from '../../addresses/explorerAddress';
 
 /** Checks why a cluster has no logs, step by step, and shows the report. */
 export const diagnoseMissingLogs: CommandFactory =
-  (context) => async (node?: ClusterNode | ConnectionNode) => {
-    const address = await askForAddress(context, node);
+  (context) => async (chosen?: ClusterNode | ConnectionNode | ClusterAddress) => {
+    const address = chosen && 'logGroup' in chosen ? chosen : await askForAddress(context, chosen);
     if (address === undefined) return;
     const uri = noLogsUri(address);
     await withCancellableProgress(

@@ -7,6 +7,7 @@ import { withAddedListings } from '../../../answers/loaders/loaderWithListings';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { hostSlicing, inSlices } from '../../../log/collections/slices';
 import { HumanError } from '../../../sources/humanError';
+import { parseExplorerUri } from '../../addresses/explorerAddress';
 import { parseSearchUri } from '../../addresses/legacyAddresses';
 import type { SourceLog } from '../../decodedText/sourceLogs';
 import { fileInputOf } from '../../explorer/explorerSource';
@@ -32,6 +33,10 @@ export async function replayActiveLogs(
   const activeLogs = cluster
     ? await loadWholeCluster(context, cluster)
     : (await getContiguousEvents(context)).logs;
+  const address = cluster && parseExplorerUri(cluster);
+  const isEmpty = activeLogs.every(({ log, missing }) => log.content.length === 0 && !missing);
+  if (address?.kind === 'cluster' && isEmpty)
+    throw new HumanError(vscode.l10n.t('This cluster has no logs.'), 'checkLogs', address);
   if (activeLogs.some(({ source }) => parseSearchUri(source) !== undefined)) {
     throw new HumanError(
       vscode.l10n.t(
