@@ -62,7 +62,8 @@ export class StreamStatus implements vscode.Disposable {
 
 function createItem(id: string, name: string): vscode.StatusBarItem {
   const { Right } = vscode.StatusBarAlignment;
-  const item = vscode.window.createStatusBarItem(`cloudhsm.stream.${id}`, Right, 103);
+  // Right of the editor's own items, which a narrow window then drops first.
+  const item = vscode.window.createStatusBarItem(`cloudhsm.stream.${id}`, Right, 51);
   item.name = name;
   return item;
 }

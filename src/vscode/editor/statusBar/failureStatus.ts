@@ -22,7 +22,7 @@ export class FailureStatus implements vscode.Disposable {
   private readonly item = vscode.window.createStatusBarItem(
     'cloudhsm.failures',
     vscode.StatusBarAlignment.Right,
-    102,
+    50, // right of the cursor's position, whose changing width would move it from under the mouse
   );
   private failures: Failures | undefined;
   private timer: NodeJS.Timeout | undefined;
