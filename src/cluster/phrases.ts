@@ -67,6 +67,12 @@ export function formatLength(usecs: number, rounding: keyof typeof roundings = '
   return hours < 48 ? l10n.t('{0} hours', hours) : l10n.t('{0} days', round(seconds / daySeconds));
 }
 
+/** A duration that falls short of another, and so must not be rounded up to it. */
+export function formatShortLength(usecs: number, neededUsecs: number): string {
+  const length = formatLength(usecs);
+  return length === formatLength(neededUsecs) ? formatLength(usecs, 'down') : length;
+}
+
 /** `once`, `twice`, `1,200 times` */
 export function formatTimes(count: number): string {
   if (count === 1) return l10n.t('once');

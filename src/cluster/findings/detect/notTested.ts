@@ -7,7 +7,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { ruleForAct } from '../activity/actRules';
 import { warnOfUnseenHsms } from '../activity/unseenHsms';
-import { formatLength, formatHsmNames } from '../../phrases';
+import { formatLength, formatHsmNames, formatShortLength } from '../../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { parseAmount, isList } from '../rules/values';
 import { explainLack, lengthReason, oneHsmReason, findUnmetNeed, type NotTested } from './needs';
@@ -135,7 +135,7 @@ export function listVerdictNotes(context: AuditContext): {
     note(
       'The log covers {1}. Learning what is routine needs {0}, so no work on persistent keys counts as routine.',
       formatLength(thresholds.routineSpan),
-      formatLength(context.length, 'down'),
+      formatShortLength(context.length, thresholds.routineSpan),
     );
   }
   const late = [...facts.delivery].flatMap(([{ name }, until]) =>

@@ -95,13 +95,13 @@ function describeDifference(rows: readonly PartialRow[], context: AuditContext):
     nameSenders(rows),
     l10n.t('{0} and let in by another HSM', refused),
   );
-  const length = formatLength(lengthOf(rows), 'up');
+  const length = formatLength(lengthOf(rows));
   const advice = l10n.t(
     'Run “user list” in CloudHSM CLI and look for “inconsistent”. Find out whether the last change to this user was planned before you repeat it on all HSMs.',
   );
   return {
     ...wording,
-    ...(rows.length > 1 && { sentence: l10n.t('{0}, within {1}.', wording.headline, length) }),
+    ...(rows.length > 1 && { sentence: l10n.t('{0}, over {1}.', wording.headline, length) }),
     actionAfterChange: refused,
     guidance: { advice, innocent: l10n.t('A change that was made while an HSM was joining.') },
   };

@@ -4,24 +4,24 @@ import { formatActivity, formatSubject } from '../../activity/activityWording';
 import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { rankAct } from '../../activity/actRules';
-import { formatLength } from '../../../phrases';
+import { formatLength, formatShortLength } from '../../../phrases';
 import { countDays } from '../../../series';
 import type { Reasons } from '../finding';
 
 /** Says how rare some work of `count` acts is, and what its subject usually does. */
 export function formatRarity(activity: Activity, count: number, context: AuditContext): Reasons {
   if (context.facts.isPart || context.isRoutine(activity)) return undefined;
-  const length = formatLength(context.length, context.isTooShort ? 'down' : 'nearest');
   if (context.isTooShort) {
-    const needed = formatLength(context.thresholds.routineSpan);
+    const { routineSpan } = context.thresholds;
     return l10n.t(
       'Nothing shows that this is routine: that takes {0}, and the log covers {1}.',
-      needed,
-      length,
+      formatLength(routineSpan),
+      formatShortLength(context.length, routineSpan),
     );
   }
   if (activity.knownBy === 'connection')
     return l10n.t('The log does not show who this was, so it cannot tell whether this is routine.');
+  const length = formatLength(context.length);
   const days = countDays(activity.times);
   const action = `${formatSubject(activity)} ${formatActivity(activity, 'past')}`;
   const rarity =

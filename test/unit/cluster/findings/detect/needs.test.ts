@@ -216,7 +216,8 @@ describe('the notes on a verdict', () => {
     listVerdictNotes(contextOfScenario(logOfDays(days), options)).notes.join(' ');
 
   it('say that a log of less than a week shows no routine, unless it is only a part', () => {
-    assert.match(notes(6.9), /Learning what is routine needs 7 days/);
+    assert.match(notes(6.9), /covers 6 days\. Learning what is routine needs 7 days/);
+    assert.match(notes(4.9), /covers 5 days\./);
     assert.equal(notes(7.1), '');
     assert.match(notes(6.9, { isPart: true }), /^Only a part of the logs .* reveal others\.$/);
   });

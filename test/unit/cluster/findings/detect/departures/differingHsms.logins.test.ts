@@ -49,7 +49,7 @@ describe('logins that one HSM refuses and another accepts', () => {
       [1, `payments_app was refused once by ${hsmNames.third} and let in by another HSM.`],
       [
         3,
-        `payments_app was refused 3 times by ${hsmNames.third} and let in by another HSM, within 20 minutes.`,
+        `payments_app was refused 3 times by ${hsmNames.third} and let in by another HSM, over 20 minutes.`,
       ],
     ],
   );
