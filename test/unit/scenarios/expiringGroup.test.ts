@@ -164,7 +164,17 @@ describe('a log group whose events expire between runs', () => {
   ) {
     const { cached, notes, lapsed } = await runJob(model, folder);
     const audit = await auditCache(folder);
-    assert.deepEqual([audit.notes.toSorted(), audit.faults], [notes.toSorted(), []]);
+    assert.deepEqual(audit.notes.toSorted(), notes.toSorted());
+    const { streams } = model.endpoint.store.group(cluster.logGroup);
+    // A stream is deleted only after its end marker, which may have expired unseen.
+    const unended = [...model.hsms].filter(([name, events]) => {
+      const seen = events.map(({ time }) => cached.has(`${name} ${time}`));
+      return !streams.has(name) && seen.includes(true) && seen.at(-1) === false;
+    });
+    assert.deepEqual(
+      audit.faults.map(({ kind, hsm }) => `${kind} ${hsm}`).sort(),
+      unended.map(([name]) => `unended-stream ${name}`).sort(),
+    );
     if (model.lapses.length === 0) assert.deepEqual(notes, []);
     for (const [name, events] of model.hsms) {
       const isCached = ({ time }: ModelEvent) => cached.has(`${name} ${time}`);
