@@ -13,7 +13,7 @@ import { expandPatterns } from './parsing/patternArguments';
 import { version } from './version';
 import { suggestSearch } from './parsing/searchHint';
 import { withoutCachesNamedAsClusters } from './input/operands';
-import { refuseMistakenGroup } from './connection/meantGroup';
+import { refuseMistakenGroup } from './input/meantGroup';
 
 /**
  * Runs the command line and returns the exit code.

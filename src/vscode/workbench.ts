@@ -112,7 +112,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const sizeLimit = new ConfigValue('storage.limit', 1000);
   const cache = lazy(async () => {
     const { openDiskCaches } = await import(
-      /* webpackChunkName: "fetch" */ '../sources/fetch/diskCaches.js'
+      /* webpackChunkName: "fetch" */ '../sources/diskCaches.js'
     );
     // The desktop uses another scheme, for which `fsPath` drops the server of a network share.
     const folder = storage.with({ scheme: 'file' }).fsPath;

@@ -11,7 +11,7 @@ import { type StreamStore, LoadedExtents } from '../../src/vscode/streams/stream
 import { CloudWatchSource } from '../../src/sources/cloudwatch/cloudWatchSource';
 import { systemClock } from '../../src/sources/clock';
 import { RangeFetch } from '../../src/sources/fetch/rangeFetch';
-import { openDiskCaches } from '../../src/sources/fetch/diskCaches';
+import { openDiskCaches } from '../../src/sources/diskCaches';
 import { firstPageEvents } from '../../src/sources/model/logSource';
 import { EventCache } from '../../src/sources/cache/eventCache';
 import { nodeCacheFiles } from '../../src/sources/cache/cacheFiles';

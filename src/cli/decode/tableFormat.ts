@@ -6,7 +6,8 @@ import {
   maxColumnWidths,
   type EventColumn,
 } from '../../log/export/decodedColumns';
-import { eventUsecs, type LogEvent } from '../../log/syntax/auditEvent';
+import { type LogEvent } from '../../log/syntax/auditEvent';
+import { eventUsecs } from '../../log/event/eventTime';
 import type { Irregularity } from '../../log/table/irregularity';
 import { outcomeOf } from '../../log/event/outcome';
 import type { EventOrigin } from '../../log/export/exportedEvent';

@@ -6,7 +6,7 @@ import { parseGroupOperand } from '../connection/groupOperands';
 import { type CommandArgs, stringValue } from '../command';
 import type { InputProblems } from './inputProblems';
 import { type Io, printNote } from '../io';
-import { expandOperand } from '../../answers/input/logFile';
+import { expandOperand } from '../../answers/input/logOperands';
 
 /**
  * A cluster id, an ARN, `/aws/…`, `/ecs/…` or a centralised `…/aws/cloudhsm/cluster-…`. Any other path is

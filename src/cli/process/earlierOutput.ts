@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { probeFile } from '../../answers/input/logFile';
+import { probeFile } from '../../answers/input/logOperands';
 import { columnTitle, eventColumns } from '../../log/export/decodedColumns';
 import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { HumanError } from '../../sources/humanError';

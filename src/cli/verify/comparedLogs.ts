@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { ExpiringLog } from '../../answers/input/groupLog';
-import { resolveLogFiles } from '../../answers/input/logFile';
+import { resolveLogFiles } from '../../answers/input/logOperands';
 import { startOfDayMs } from '../../answers/questions/verify';
 import type { UsecsRange } from '../../log/time/units';
 import { ChangedFile } from '../../sources/files/fileBytes';

@@ -3,8 +3,8 @@ import {
   type AuditField,
   type CertificateEvent,
   type LogEvent,
-  eventUsecs,
 } from '../syntax/auditEvent';
+import { eventUsecs } from '../event/eventTime';
 import { formatHex } from '../text/exactNumber';
 import { isoMicroseconds } from '../time/moments';
 import { outcomeOf } from '../event/outcome';

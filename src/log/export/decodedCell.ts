@@ -1,6 +1,5 @@
 import * as l10n from '@vscode/l10n';
 import {
-  eventUsecs,
   fieldOf,
   type AuditEvent,
   type CertificateEvent,
@@ -8,6 +7,7 @@ import {
   type NamedField,
   type TextField,
 } from '../syntax/auditEvent';
+import { eventUsecs } from '../event/eventTime';
 import { categoryOf } from '../event/category';
 import { ignoredTime } from '../table/irregularity';
 import type { SenderView } from '../table/sender';

@@ -4,8 +4,8 @@ import {
   type CertificateEvent,
   type FieldId,
   type LogEvent,
-  eventUsecs,
 } from '../syntax/auditEvent';
+import { eventUsecs } from '../event/eventTime';
 import { isoMicroseconds } from '../time/moments';
 import { responseOutcome } from '../event/outcome';
 import { opcodeByName } from '../reference/opcodes';

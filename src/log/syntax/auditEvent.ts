@@ -3,7 +3,6 @@
  * (labelled lines) and certificate storage events (JSON objects). Values are not interpreted here;
  * see `cluster/describe/`.
  */
-import { msToBigUsecs } from '../time/units';
 import type { FieldLabel } from './labels';
 
 /** A text range. Zero-based and in UTF-16 code units, as in VS Code. */
@@ -138,11 +137,4 @@ type FieldForms = { readonly [Row in FieldLabel as Row['id']]: FieldOfForm[Row['
 /** The first field with this id. */
 export function fieldOf<Id extends FieldId>(event: AuditEvent, id: Id): FieldForms[Id] | undefined {
   return event.fields.find((field) => field.id === id) as FieldForms[Id] | undefined;
-}
-
-/** Unix µs: `usecs`, or else the date text. */
-export function eventUsecs(event: LogEvent): bigint | undefined {
-  if (event.kind === 'certificate') return event.timestamp && msToBigUsecs(event.timestamp);
-  const time = fieldOf(event, 'time');
-  return time?.usecs ?? time?.textUsecs;
 }

@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { archiveNotes } from '../../../src/answers/input/archiveNotes';
 import { createNodeDisk } from '../../../src/answers/input/disk';
 import { InputNotes } from '../../../src/answers/input/inputNotes';
-import { resolveLogFiles } from '../../../src/answers/input/logFile';
+import { resolveLogFiles } from '../../../src/answers/input/logOperands';
 import { readLog } from '../../../src/answers/input/readLog';
 import { LogSet } from '../../../src/answers/logSet/logSet';
 import { auditLogs } from '../../../src/answers/questions/audit';

@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import type { AwsConnection } from '../../../src/sources/model/connection';
 import { Connections } from '../../../src/sources/connections/connections';
-import { openDiskCaches } from '../../../src/sources/fetch/diskCaches';
+import { openDiskCaches } from '../../../src/sources/diskCaches';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { temporaryFolder } from '../../host/temporaryFolder';

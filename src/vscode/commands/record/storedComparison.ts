@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { type Disk, createNodeDisk } from '../../../answers/input/disk';
 import { type ExpiringLog, uncachedGroup } from '../../../answers/input/groupLog';
 import { InputNotes } from '../../../answers/input/inputNotes';
-import { resolveLogFiles } from '../../../answers/input/logFile';
+import { resolveLogFiles } from '../../../answers/input/logOperands';
 import { noteText } from '../../../answers/input/note';
 import {
   assertReferenceOutside,

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { resolveLogFiles } from '../../../answers/input/logFile';
+import { resolveLogFiles } from '../../../answers/input/logOperands';
 import { openReference } from '../../../answers/questions/references';
 import {
   formatVerifyResult,

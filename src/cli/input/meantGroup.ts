@@ -13,13 +13,13 @@ import {
   stringValues,
   exitCodes,
 } from '../command';
-import { isGroupOperand } from '../input/operands';
 import { type Io, printNote } from '../io';
 import { type CommandLine, usageError } from '../parsing/commandLine';
 import { withSuggestion } from '../terminal/suggestion';
-import { connectionOptions, connectToCloudWatch } from './connectionOptions';
-import { parseConsoleAddress } from './consoleAddress';
-import { parseGroupOperand } from './groupOperands';
+import { connectionOptions, connectToCloudWatch } from '../connection/connectionOptions';
+import { parseConsoleAddress } from '../connection/consoleAddress';
+import { parseGroupOperand } from '../connection/groupOperands';
+import { isGroupOperand } from './operands';
 
 const hsmId = /^hsm-[a-z\d]{11,16}$/;
 /** No stream has a `*` in its name, and no HSM the signs of a list or a regular expression. */

@@ -1,8 +1,8 @@
-import { systemClock } from '../clock';
-import { QueryResultStore } from '../insights/queryResultStore';
-import { SearchResultStore } from '../search/searchResultStore';
-import { openEventCache } from '../cache/eventCache';
-import { RangeReader } from './rangeReader';
+import { systemClock } from './clock';
+import { QueryResultStore } from './insights/queryResultStore';
+import { SearchResultStore } from './search/searchResultStore';
+import { openEventCache } from './cache/eventCache';
+import { RangeReader } from './fetch/rangeReader';
 
 /** The disk caches, which share one size limit. */
 export interface DiskCaches {
