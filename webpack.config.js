@@ -34,7 +34,9 @@ const licensePlugin = () =>
   });
 
 /** @returns {import('webpack').Configuration} what all bundles have in common */
-const common = (mode) => ({
+const common = (mode, cached) => ({
+  // Only for reruns of tests: what is released is built from nothing.
+  ...(cached && { cache: { type: 'filesystem', buildDependencies: { config: [__filename] } } }),
   devtool: mode === 'production' ? false : 'source-map',
   // What loads on first use is a chunk, named by the `webpackChunkName` comment of its import().
   output: { path: path.join(__dirname, 'dist'), filename: '[name].js' },
@@ -150,5 +152,8 @@ const page = (rest) => ({
   dependencies: ['node'],
 });
 
-/** @type {(env: { bench?: boolean }, argv: { mode?: string }) => import('webpack').Configuration[]} */
-module.exports = ({ bench }, { mode }) => [node(common(mode), bench), page(common(mode))];
+/** @type {(env: { bench?: boolean, cached?: boolean }, argv: { mode?: string }) => import('webpack').Configuration[]} */
+module.exports = ({ bench, cached }, { mode }) => [
+  node(common(mode, cached), bench),
+  page(common(mode, cached)),
+];

@@ -1,6 +1,7 @@
 // npm run build: rebuilds dist/ from scratch, so that no stale file ends up in the .vsix.
 // With --development, the bundles are readable and have source maps. With --maps, the usual bundles
-// get source maps beside them, for the stack traces of tests; no package includes those.
+// get source maps beside them, for the stack traces of tests; no package includes those. With
+// --cached, webpack reuses its work on unchanged files, which it keeps in node_modules/.cache.
 import { spawnSync } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -14,12 +15,13 @@ if (process.env.npm_lifecycle_event === 'prepare' && !needsBundles) process.exit
 
 const mode = process.argv.includes('--development') ? 'development' : 'production';
 const maps = process.argv.includes('--maps') ? ['--devtool', 'hidden-nosources-source-map'] : [];
+const cached = process.argv.includes('--cached') ? ['--env', 'cached'] : [];
 
 setup();
 rmSync(path.join(root, 'dist'), { recursive: true, force: true });
 const { status } = spawnSync(
   process.execPath,
-  ['node_modules/webpack-cli/bin/cli.js', 'build', '--mode', mode, ...maps],
+  ['node_modules/webpack-cli/bin/cli.js', 'build', '--mode', mode, ...maps, ...cached],
   { cwd: root, stdio: 'inherit' },
 );
 if (status === 0) writeFileSync(path.join(root, 'dist/manual.md'), manualPage());

@@ -36,7 +36,7 @@ export function fileParts(tests) {
     const files = inNode.map((test) => `out/${compiled(test)}`);
     running.push(mochaPart('files', described(inNode), files));
   }
-  return withPrerequisites(running).map(withoutTypes);
+  return withPrerequisites(running).map(withoutTypes).map(withCachedBuild);
 }
 
 function described(tests) {
@@ -48,4 +48,8 @@ function withoutTypes(part) {
   if (!part.after?.includes('types')) return part;
   const after = part.after.filter((name) => name !== 'types');
   return { ...part, after, needs: ['compile', ...(part.needs ?? [])] };
+}
+
+function withCachedBuild(part) {
+  return part.name === 'build' ? { ...part, run: [...part.run, '--cached'] } : part;
 }

@@ -25,6 +25,13 @@ describe('the parts of npm test for given test files', () => {
     assert.equal(parts.has('files'), false);
   });
 
+  it("build with webpack's cache, which no other run does", async () => {
+    const parts = await partsFor('test/extension/a.test.ts');
+    assert.ok(parts.get('build')?.run.includes('--cached'));
+    const { parts: usual } = await importScript<{ parts: Part[] }>('parts.mjs');
+    assert.ok(!usual.some(({ run }) => run.includes('--cached')));
+  });
+
   it('include every part that they depend on', async () => {
     for (const folder of ['unit', 'extension', 'window', 'install']) {
       const parts = await partsFor(`test/${folder}/a.test.ts`);
