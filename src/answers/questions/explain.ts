@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { describeCheck } from '../../cluster/check/checks';
 import {
   describeAuditName,
   explainOpcode,
@@ -46,7 +47,7 @@ export interface Explanations {
 }
 
 /**
- * Explains codes or the ids of rules, or else the words as one text of one or more lines.
+ * Explains codes or the ids of rules and checks, or else the words as one text of one or more lines.
  * @param iso chooses the time zone; by default, times are as printed
  */
 export async function explainArguments(
@@ -54,7 +55,7 @@ export async function explainArguments(
   iso?: IsoFormatter,
 ): Promise<Explanations> {
   if (words.length > 0 && words.every(isCode)) return explainCodes(words);
-  const rules = words.flatMap((word) => describeRule(word) ?? []);
+  const rules = words.flatMap((word) => describeRule(word) ?? describeCheck(word) ?? []);
   if (rules.length > 0 && rules.length === words.length)
     return { descriptions: rules, isExplained: true, unknownCodes: [] };
   const text = words.join(' ');

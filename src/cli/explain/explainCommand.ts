@@ -20,7 +20,7 @@ export const explainCommand: CliCommand = {
   summary: () => l10n.t('explain a code, rule or log line, and what to do about it'),
   about: () =>
     l10n.t(
-      'Explains what codes, messages and opcodes mean, what usually causes them and what to do. RULE is the id of a built-in audit rule. TEXT is one or more lines from a client, an application or an audit log, in quotes; - reads it from standard input. Given several lines, it explains each distinct failure once.',
+      'Explains what codes, messages and opcodes mean, what usually causes them and what to do. RULE is the id of a built-in audit rule, or a code that “check” reports. TEXT is one or more lines from a client, an application or an audit log, in quotes; - reads it from standard input. Given several lines, it explains each distinct failure once.',
     ),
   exits: () => [
     l10n.t('an explanation was printed'),

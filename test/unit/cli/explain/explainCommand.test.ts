@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
+import { checks } from '../../../../src/cluster/check/checks';
 import { clientRecord, connectingLine } from '../../../fixtures/clientLines';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
 import { auditLog, auditText } from '../../../extension/auditTexts';
@@ -47,6 +48,16 @@ describe('the explain command', () => {
       /^Rule few-hsms\n {2}The cluster had fewer HSMs[^]*Usual level: +high[^]*DeleteHsm/,
     );
     assert.equal((await explain(['no-such-rule'])).code, 1);
+  });
+
+  it('says of every check what it found, and when that is harmless', async () => {
+    for (const { code, title, harmless, link } of checks) {
+      assert.deepEqual(await explain([code]), {
+        code: 0,
+        stdout: `Check ${code}\n  ${title}.\n  When it is harmless: ${harmless}.\n  ${link}\n`,
+        stderr: '',
+      });
+    }
   });
 
   it('accepts decimal numbers, names and opcodes, several at a time', async () => {
