@@ -71,7 +71,9 @@ export async function readBaseline(file: string, io: Io): Promise<StoredBaseline
           ? l10n.t(
               'it is from an older version, which wrote no fingerprints. Write a new baseline with “audit --format sarif”.',
             )
-          : l10n.t('it is not a baseline. Use the output of an earlier “audit --format sarif”.');
+          : l10n.t(
+              'it is not a baseline. Use the output of an earlier “audit --format sarif”. If the nightly job’s findings.sarif is damaged, delete it: the next run reports all open incidents again.',
+            );
     printNote(io, noteText({ file, sentence }));
     return null;
   }

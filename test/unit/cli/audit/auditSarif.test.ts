@@ -234,4 +234,10 @@ describe('an audit with a baseline', () => {
       assert.match(stderr, /^cloudhsm-logs: last: it is not a baseline\.[^\n]*\n$/);
     }
   });
+
+  it('says to delete the baseline of the nightly job if it is damaged', async () => {
+    const last = (await audit(filesOf(clusterStory()), '--format', 'sarif')).stdout.slice(0, -50);
+    const { stderr } = await audit({ last }, '--baseline', 'last');
+    assert.match(stderr, /findings\.sarif is damaged, delete it/);
+  });
 });
