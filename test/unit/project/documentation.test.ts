@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { checks } from '../../../src/cluster/check/checks';
+import { fieldsByName } from '../../../src/log/search/searchFields';
 import { deadLinks } from '../../fixtures/markdownLinks';
 
 interface Manifest {
   readonly version: string;
   readonly contributes: {
-    readonly configuration: { readonly properties: Readonly<Record<string, unknown>> };
+    readonly configuration: { readonly properties: Readonly<Record<string, object>> };
     readonly keybindings: readonly { readonly key: string }[];
   };
 }
@@ -51,9 +52,10 @@ describe('the documentation', () => {
     assert.equal(latest, version);
   });
 
-  it('names every setting', () => {
-    for (const setting of Object.keys(contributes.configuration.properties)) {
-      assert.ok(read('README.md').includes(`\`${setting}\``), setting);
+  it('names every setting, unless it is deprecated', () => {
+    for (const [name, setting] of Object.entries(contributes.configuration.properties)) {
+      const isNamed = read('README.md').includes(`\`${name}\``);
+      assert.equal(isNamed, !('deprecationMessage' in setting), name);
     }
   });
 
@@ -87,9 +89,19 @@ describe('the documentation', () => {
     }
   });
 
-  it('explains the code of every integrity check', () => {
-    for (const { code } of checks) {
-      assert.ok(read('docs/checks.md').includes(`| \`${code}\``), code);
+  it('explains the code of every integrity check, and when it is harmless', () => {
+    const rows = read('docs/checks.md').split('\n');
+    for (const { code, harmless } of checks) {
+      const row = rows.find((one) => one.startsWith(`| \`${code}\``));
+      assert.equal(row?.split('|').at(-2)?.trim(), harmless, code);
     }
+  });
+
+  it('has every search field in the table of search terms', () => {
+    const [table = ''] = /^\| Search .*?\n\r?\n/ms.exec(read('docs/search.md')) ?? [];
+    assert.deepEqual(
+      [...fieldsByName.keys()].filter((name) => !table.includes(`\`${name}:`)),
+      [],
+    );
   });
 });
