@@ -87,7 +87,7 @@ function matchesFilter(log: AuditLog, row: number, { from, to, ...lists }: Store
   );
 }
 
-describe('a search in a log @slow', () => {
+describe('a search in a log', () => {
   it('finds the rows that the equivalent stored filter matches, whatever names they contain', () => {
     fc.assert(
       fc.property(searchedLogs, kinds, ([{ text }, picks], filterKinds) => {

@@ -21,7 +21,7 @@ import { cacheFolder } from '../../../../src/sources/files/pathNames';
 const group = '/aws/cloudhsm/cluster-a';
 const dayMs = 86_400_000;
 
-describe('an archive whose events have expired in CloudWatch @slow', () => {
+describe('an archive whose events have expired in CloudWatch', () => {
   let endpoint: Endpoint;
   let folder: TemporaryFolder;
   let backup: TemporaryFolder;
@@ -110,7 +110,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     ['missing files', ['.text', '.index'], (file: string) => fs.rmSync(file)],
     ['emptied files', ['.text', '.index'], (file: string) => fs.truncateSync(file)],
   ] as const) {
-    it(`reports ${what} in every run, until a backup is copied over it`, async () => {
+    it(`reports ${what} in every run, until a backup is copied over it @slow`, async () => {
       for (const file of endings.flatMap(filesEnding)) spoil(file);
       const indexes = filesEnding('.index');
       const segments = indexes.length === 0 ? [] : [...filesEnding('.text'), ...indexes];
@@ -126,7 +126,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     });
   }
 
-  it('reports each further loss with a new hash, until the .damaged files are deleted', async () => {
+  it('reports each further loss with a new hash, until the .damaged files are deleted @slow', async () => {
     const loseAll = async (): Promise<string | undefined> => {
       for (const file of ['.text', '.index'].flatMap(filesEnding)) fs.rmSync(file);
       return (await read()).damage[0]!.sha256;
@@ -140,7 +140,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.deepEqual((await read()).damage, []);
   });
 
-  it('reports damage as a high finding in audit, and exits with 2 even with decode --limit', async () => {
+  it('reports damage as a high finding in audit, and exits with 2 even with decode --limit @slow', async () => {
     filesEnding('.text').forEach(overwrite);
     append(30, 5);
     const audit = await run(['audit', '--fail-on', 'high', '--cache', folder.path]);
@@ -205,7 +205,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     ['a later event of the next boot', 30, 2, /^The events of hsm-a/],
     ['a second restart', 0, 3, /^The events of hsm-a/],
   ] as const) {
-    it(`tells whether events expired uncached when the stream resumes with ${what}`, async () => {
+    it(`tells whether events expired uncached when the stream resumes with ${what} @slow`, async () => {
       retain(7);
       append(sequence, 3, boot);
       for (const { messages } of [await read(), await read()]) assert.match(messages, message);
@@ -279,7 +279,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
       'unended',
     ],
   ] as const) {
-    it(`judges a deleted stream with ${what} as ${state}, once its known events have expired`, async () => {
+    it(`judges a deleted stream with ${what} as ${state}, once its known events have expired @slow`, async () => {
       retain(3);
       const events = rewrites.map((rewrite, at) => {
         const { timestamp, message } = numberedEvent(clock.time + at, at);
@@ -321,7 +321,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     );
   });
 
-  it('reports events that expired uncached in the next run, wherever the first run failed', async () => {
+  it('reports events that expired uncached in the next run, wherever the first run failed @slow', async () => {
     retain(7);
     append(70, 25);
     endpoint.store.seed(group, 'hsm-b', numberedEvents(30, clock.time, 1000));
@@ -352,7 +352,7 @@ describe('an archive whose events have expired in CloudWatch @slow', () => {
     assert.deepEqual([count, lapses[0]!.gap], [4, { from: created + 2000, to: created + dayMs }]);
   });
 
-  it('opens a cache written by 0.6.0, and afterwards works without its empty marker files', async () => {
+  it('opens a cache written by 0.6.0, and afterwards works without its empty marker files @slow', async () => {
     const released = path.join(projectRoot, 'test/fixtures/released/cache-0.6.0');
     fs.cpSync(released, path.join(folder.path, cacheFolder), { recursive: true });
     const where = { logGroup: '/aws/cloudhsm/cluster-abcdefghijk', url: 'http://127.0.0.1:41049' };
