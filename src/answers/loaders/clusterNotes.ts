@@ -6,7 +6,7 @@ import { formatUtc } from '../../log/time/moments';
 import { maxSearchResults } from '../../sources/search/logSearch';
 import { liveCost } from '../../sources/tail/livePolicy';
 import type { TailState } from '../../sources/tail/tail';
-import { endOfTimeMs } from '../../sources/model/timeRange';
+import { endOfTimeMs, formatMoreParts } from '../../sources/model/timeRange';
 import { type MsRange, msToUsecs } from '../../log/time/units';
 import type { ClusterStreams } from './clusterStreams';
 import type { TailViewer } from './logLoader';
@@ -152,6 +152,6 @@ function formatRanges(ranges: readonly MsRange[]): string {
       return from === 0 ? l10n.t('all times') : l10n.t('since {0}', time(from));
     return from === 0 ? l10n.t('before {0}', time(to)) : l10n.t('{0} to {1}', time(from), time(to));
   });
-  if (ranges.length > maxNamed) named.push(l10n.t('{0} more parts', ranges.length - maxNamed));
+  if (ranges.length > maxNamed) named.push(formatMoreParts(ranges.length - maxNamed));
   return named.join('; ');
 }

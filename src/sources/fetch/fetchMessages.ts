@@ -3,7 +3,7 @@ import { formatEventCount } from '../../log/text/quantities';
 import { groupBy } from '../../log/collections/maps';
 import { printable } from '../../log/text/printable';
 import type { UnreadRange } from './rangeFetch';
-import { formatIsoRange } from '../model/timeRange';
+import { formatIsoRange, formatMoreParts } from '../model/timeRange';
 
 /** Missing ranges listed per stream. */
 const maxNamed = 5;
@@ -15,7 +15,7 @@ export function unreadMessages(unread: readonly UnreadRange[]): readonly string[
     const reason = parts[0].reason?.message ?? l10n.t('It was cancelled.');
     const times = parts.slice(0, maxNamed).map(({ range }) => formatIsoRange(range));
     const rest = parts.length - maxNamed;
-    const all = rest > 0 ? [...times, l10n.t('{0} more parts', rest)] : times;
+    const all = rest > 0 ? [...times, formatMoreParts(rest)] : times;
     return printable(
       l10n.t('{0} was not fully read. {1} Missing: {2}.', name, reason, all.join('; ')),
       2048,

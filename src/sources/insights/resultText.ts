@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
+import { pluralise } from '../../log/text/quantities';
 import { formatIsoRange } from '../model/timeRange';
 import { type MsRange, secondMs } from '../../log/time/units';
 import type { QueryResult } from './queryResultStore';
@@ -78,5 +79,6 @@ function* notesOf({ title, query, table }: QueryResult, locale: string): Generat
     yield l10n.t('Not fully read: {0}. {1}', formatIsoRange(range), reason);
   }
   const more = unread.length - maxNamed;
-  if (more > 0) yield l10n.t('{0} more parts were not fully read.', count(more));
+  if (more > 0)
+    yield pluralise(more, '1 more part was not fully read.', '{0} more parts were not fully read.');
 }

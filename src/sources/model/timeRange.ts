@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { pluralise } from '../../log/text/quantities';
 import {
   hourMs,
   minuteMs,
@@ -95,4 +96,9 @@ export function formatIsoRange({ from, to }: MsRange): string {
   const start = from === 0 ? l10n.t('the start') : iso(from);
   const end = to === endOfTimeMs ? l10n.t('the end') : iso(to);
   return l10n.t('{0} to {1}', start, end);
+}
+
+/** Ends a list of ranges that names only some of them. */
+export function formatMoreParts(count: number): string {
+  return pluralise(count, '1 more part', '{0} more parts');
 }

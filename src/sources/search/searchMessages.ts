@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { maxSearchResults, type SearchResult } from './logSearch';
-import { formatIsoRange } from '../model/timeRange';
+import { formatIsoRange, formatMoreParts } from '../model/timeRange';
 
 /** Missing ranges to list. */
 const maxNamed = 3;
@@ -11,7 +11,7 @@ export function incompleteSearchMessage({ unread, failure }: SearchResult): stri
   if (unread.length === 0) return undefined;
   const times = unread.slice(0, maxNamed).map((range) => formatIsoRange(range));
   const rest = unread.length - maxNamed;
-  if (rest > 0) times.push(l10n.t('{0} more parts', rest));
+  if (rest > 0) times.push(formatMoreParts(rest));
   const reason = failure
     ? printable(failure.message, 1024)
     : l10n.t(

@@ -90,6 +90,7 @@ describe('the result of a query as text', () => {
     const missing = render({ unread }).text;
     assert.equal(missing.match(/^! Not fully read: .* It was stopped\.$/gm)?.length, 5);
     assert.match(missing, /^! 2 more parts/m);
+    assert.match(render({ unread: unread.slice(1) }).text, /^! 1 more part was /m);
     const empty = render({ columns: [], rows: [], pointers: [] });
     assert.match(empty.text, /^! Nothing matches\. Widen the time range/m);
     assert.equal(empty.rows, 0);
