@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { readFile, readdir } from 'node:fs/promises';
+import { link, readFile, readdir } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { atOnce } from '../../../src/log/collections/slices';
@@ -144,17 +144,24 @@ describe('exported events', () => {
     assert.doesNotMatch(exportText('ndjson', of), /bob/);
   });
 
-  it('replace a file atomically, and leave no temporary file after a failure', async () => {
-    const uri = await writeWorkspaceFile('export/whole.csv', 'old');
+  it('replace a file as a whole, and never write into the old one', async () => {
+    const uri = await writeWorkspaceFile('export/replaced/whole.csv', 'old');
+    // A second name for the old file shows whatever is written into it.
+    const old = path.join(path.dirname(uri.fsPath), 'old.csv');
+    await link(uri.fsPath, old);
     await writeFileAtomically(uri, new TextEncoder().encode('new'));
     assert.equal(await readFile(uri.fsPath, 'utf8'), 'new');
-    const folder = await writeWorkspaceFile('export/folder/inside.txt', 'x');
-    const taken = vscode.Uri.joinPath(folder, '../../whole.csv/not-a-folder.csv');
-    await assert.rejects(writeFileAtomically(taken, new Uint8Array(1)));
-    assert.deepEqual(
-      (await readdir(path.dirname(uri.fsPath))).filter((name) => name.includes('unfinished')),
-      [],
-    );
+    assert.equal(await readFile(old, 'utf8'), 'old');
+    assert.deepEqual((await readdir(path.dirname(old))).sort(), ['old.csv', 'whole.csv']);
+  });
+
+  it('keep the old files and leave no temporary one if writing fails halfway', async () => {
+    const old = await writeWorkspaceFile('export/failed/evidence/old.txt', 'old');
+    const target = vscode.Uri.joinPath(old, '..');
+    const files = new Map(['a', 'a/below-a-file'].map((name) => [name, new Uint8Array(1)]));
+    await assert.rejects(writeFolderAtomically(target, files, new AbortController().signal));
+    assert.deepEqual(await readdir(path.dirname(target.fsPath)), ['evidence']);
+    assert.deepEqual(await readdir(target.fsPath), ['old.txt']);
   });
 
   it('leave no folder behind if the export is cancelled', async () => {

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
+import { decodedViewUri, parseDecodedUri } from '../../../src/vscode/addresses/decodedAddress';
 import { FetchedStream } from '../../../src/vscode/streams/fetchedStream';
 import { type StreamStore, LoadedExtents } from '../../../src/vscode/streams/streamStore';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
@@ -75,12 +75,17 @@ describe('a stream of CloudWatch Logs', () => {
   });
 
   it('opens decoded, with the name of its HSM on each line', async () => {
-    await vscode.window.showTextDocument(uri);
+    const raw = await vscode.window.showTextDocument(uri);
+    const eventCount = shownEvents(raw.document).length;
     await vscode.commands.executeCommand('cloudhsm.openAsText');
     const { document } = activeEditor();
-    for (let line = 1; line < document.lineCount - 1; line++) {
-      assert.ok(document.lineAt(line).text.includes(stored.stream.name));
-    }
+    assert.deepEqual(parseDecodedUri(document.uri)?.sources.map(String), [String(uri)]);
+    const [, ...lines] = document.getText().trimEnd().split('\n');
+    assert.equal(lines.length, eventCount);
+    assert.deepEqual(
+      lines.filter((line) => !line.includes(stored.stream.name)),
+      [],
+    );
   });
 
   it('opens even if its name has special characters', async () => {

@@ -1,10 +1,11 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { parseExplorerUri } from '../../../src/vscode/addresses/explorerAddress';
-import { parseStreamUri } from '../../../src/vscode/addresses/streamAddress';
+import { parseExplorerUri, parseStreamScope } from '../../../src/vscode/addresses/explorerAddress';
+import { parseStreamUri, streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { listedItems } from '../../fixtures/listedItems';
-import { stubPrompt, restorePrompts } from '../answers';
+import { acceptQuestions, stubPrompt, restorePrompts } from '../answers';
+import { auditText } from '../auditTexts';
 import { activeEditor, until } from '../openDocuments';
 import { sampleConnection, useSampleEndpoint } from '../sampleEndpoint';
 
@@ -41,11 +42,6 @@ describe('a command of the sidebar in the command palette', () => {
     assert.match(activeEditor().document.getText(), /^Time: /);
   });
 
-  it('opens the chosen log stream in the explorer', async () => {
-    const tab = () => vscode.window.tabGroups.activeTabGroup.activeTab?.input;
-    await runFromPalette('openStreamDecoded', () => tab() instanceof vscode.TabInputCustom);
-  });
-
   it('accepts the null that a toolbar button passes instead of a row', async () => {
     const notifications: string[] = [];
     stubPrompt('showErrorMessage', (message: string) => void notifications.push(message));
@@ -80,10 +76,106 @@ describe('a command of the sidebar in the command palette', () => {
     assert.match(notifications.join(), /did not run\. Choose it again\.$/);
     assert.equal(await vscode.env.clipboard.readText(), '');
   });
+});
+
+describe('a command in the command palette, with several clusters', () => {
+  const sample = useSampleEndpoint();
+  const name = 'cluster-second';
+  const logGroup = `/aws/cloudhsm/${name}`;
+  const arn = `arn:aws:logs:us-east-1:123456789012:log-group:${logGroup}`;
+  const { createQuickPick } = vscode.window;
+  let clusterPick: vscode.QuickPick<vscode.QuickPickItem> | undefined;
+
+  before(() => {
+    for (const stream of ['hsm-a', 'hsm-b', 'hsm-c'])
+      sample().endpoint.store.seed(logGroup, stream, [{ timestamp: 1, message: auditText() }]);
+  });
+  beforeEach(() => {
+    clusterPick = undefined;
+    Object.assign(vscode.window, { createQuickPick: () => (clusterPick = createQuickPick()) });
+  });
+  afterEach(() => {
+    Object.assign(vscode.window, { createQuickPick });
+    restorePrompts();
+  });
+
+  const activeTab = () => vscode.window.tabGroups.activeTabGroup.activeTab;
+
+  /** Runs a command, and chooses the second cluster by typing its name. */
+  async function runOnSecondCluster(command: string): Promise<void> {
+    const running = vscode.commands.executeCommand(`cloudhsm.${command}`);
+    await until('the clusters are listed', () => clusterPick?.busy === false);
+    assert.notEqual(clusterPick!.items[0]?.label, name);
+    clusterPick!.value = name;
+    await until('the cluster is found', () => clusterPick!.activeItems[0]?.label === name);
+    await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
+    await running;
+  }
+
+  function chooseRow(label: string): void {
+    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find((item) => item.label === label),
+    );
+  }
+
+  /** Runs a command while the second cluster is open, and expects no question about the cluster. */
+  async function runOnOpenCluster(command: string): Promise<string> {
+    await vscode.env.clipboard.writeText('');
+    await vscode.window.showTextDocument(
+      streamUri({ connection: sampleConnection, logGroup, stream: 'hsm-a' }),
+    );
+    let isDone = false;
+    const running = vscode.commands.executeCommand(`cloudhsm.${command}`);
+    void running.then(() => (isDone = true));
+    await until(`${command} ends or asks`, () => isDone || clusterPick !== undefined);
+    clusterPick?.hide();
+    assert.ok(clusterPick === undefined, 'it asks for a cluster');
+    return vscode.env.clipboard.readText();
+  }
+
+  it('opens the chosen log stream in the explorer', async () => {
+    chooseRow('hsm-b');
+    await runOnSecondCluster('openStreamDecoded');
+    await until('the explorer is open', () => activeTab()?.input instanceof vscode.TabInputCustom);
+    const { uri } = activeTab()!.input as vscode.TabInputCustom;
+    assert.deepEqual(
+      [parseExplorerUri(uri), parseStreamScope(uri)?.streams],
+      [{ kind: 'cluster', connection: sampleConnection, logGroup }, ['hsm-b']],
+    );
+  });
 
   it('shows the health of the chosen cluster', async () => {
-    const page = () => vscode.window.tabGroups.activeTabGroup.activeTab?.input;
-    await runFromPalette('showHealth', () => page() instanceof vscode.TabInputWebview);
+    await runOnSecondCluster('showHealth');
+    await until('a view is open', () => activeTab()?.input instanceof vscode.TabInputWebview);
+    assert.equal(activeTab()?.label, `Health of ${name}`);
+  });
+
+  for (const [command, row, copied] of [
+    ['copyName', name, logGroup],
+    ['copyArn', name, arn],
+    ['copyArn', 'hsm-b', `${arn}:log-stream:hsm-b`],
+  ] as const) {
+    it(`offers ${row} of the open cluster to ${command}`, async () => {
+      chooseRow(row);
+      assert.equal(await runOnOpenCluster(command), copied);
+    });
+  }
+
+  it('shares the open cluster with assistants', async () => {
+    // Without this API, the server's entry is copied, and nothing stays shared for other tests.
+    const register = 'registerMcpServerDefinitionProvider';
+    const original: unknown = Reflect.get(vscode.lm, register);
+    Reflect.set(vscode.lm, register, undefined);
+    acceptQuestions();
+    stubPrompt('showInformationMessage', (_: string, first: vscode.MessageItem) => first);
+    const copied = await runOnOpenCluster('shareWithAssistants').finally(() =>
+      Reflect.set(vscode.lm, register, original),
+    );
+    const { servers } = JSON.parse(copied) as { servers: Record<string, { args: string[] }> };
+    assert.deepEqual(
+      Object.values(servers).map(({ args }) => args.at(-1)),
+      [arn],
+    );
   });
 });
 

@@ -101,17 +101,25 @@ describe('findings', () => {
 
   it('report a user as missing from an HSM only if that is true, even if a gap hides a backup @slow', () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
-      const { events, states, members } = clusterStory(seed);
-      const [first = []] = events;
-      const backup = first.findLastIndex(({ opcode }) => opcode === 'CN_BACKUP_BEGIN');
-      const cut = first.filter((_, row) => row < backup || row > backup + 1);
-      const reportedUsers = auditFindings([cut, ...events.slice(1)])
-        .filter(({ rule }) => rule.id === 'user-on-some-hsms')
-        .map(({ sentence }) => sentence.split(' ')[0] ?? '');
-      const users = states.at(-1)?.users;
-      for (const name of reportedUsers) {
-        assert.notEqual(users?.get(name)?.length, members.length, `${seed} ${name}`);
-      }
+      const cluster = clusterStory(seed);
+      const backup = cluster.events[0]!.findLastIndex(({ opcode }) => opcode === 'CN_BACKUP_BEGIN');
+      const admin = cluster.connect(cluster.hsms[0]).logIn('admin');
+      admin.lose(cluster.hsms[2]!);
+      admin.createUser('half');
+      cluster.pass(daySeconds);
+      for (const hsm of cluster.members) cluster.connect(hsm).logIn('admin').leave();
+      const [first = [], ...others] = cluster.events;
+      const reportedUsers = (ofFirst: readonly KnownEvent[]) =>
+        auditFindings([ofFirst, ...others])
+          .filter(({ rule }) => rule.id === 'user-on-some-hsms')
+          .map(({ subject }) => subject.user)
+          .sort();
+      const onSomeHsms = [...cluster.states.at(-1)!.users]
+        .filter(([, hsms]) => hsms.length < cluster.members.length)
+        .map(([name]) => name);
+      assert.deepEqual(reportedUsers(first), onSomeHsms.sort(), `seed ${seed}`);
+      // Without the backup, the log does not show which users the replacement HSM began with.
+      assert.deepEqual(reportedUsers(first.toSpliced(backup, 2)), ['half'], `seed ${seed}`);
     }
   });
 
