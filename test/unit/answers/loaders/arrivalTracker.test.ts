@@ -57,6 +57,11 @@ describe('the point from which Live marks events as new', () => {
     assert.equal(track(24, states, ['a']).fromUsecs, usecsOf(23) + 1);
   });
 
+  it('stays before the first new event when later ones arrive', () => {
+    const states = [[23], [23, 25], [23, 25, 30]].map((a) => loadedLogs(24, { a }));
+    assert.equal(track(24, states).fromUsecs, usecsOf(23) + 1);
+  });
+
   it('does not move if older events are loaded', () => {
     const states = [loadedLogs(24, { a: [23] }), loadedLogs(24, { a: [5, 23], b: [10, 22] })];
     assert.equal(track(24, states).fromUsecs, usecsOf(23) + 1);

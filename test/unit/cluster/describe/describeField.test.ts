@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { FieldId } from '../../../../src/log/syntax/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { fieldHovers } from '../../../fixtures/hoverText';
+import { fieldHovers, phraseText } from '../../../fixtures/hoverText';
 
 function hoverOf(text: string, id: FieldId, row = 0): string {
   return fieldHovers(AuditLog.of(text), row).find(({ field }) => field.id === id)!.text;
@@ -147,6 +147,41 @@ describe('the hover of a field', () => {
       hoverOf(text, 'privateKey', 3),
       /another key with this handle\. \[Created on line 11\]\(#11\)\n/,
     );
+  });
+
+  it('begins a new key at each creation or import after a deletion, and not at the deletion', () => {
+    const [make, unwrap, drop] = ['CN_GENERATE_KEY', 'CN_UNWRAP_KEY', 'CN_DESTROY_OBJECT'];
+    const text = keyLog(make, drop, unwrap, drop, make, drop);
+    const links = (row: number) =>
+      /another key with this handle\. (.*)/.exec(hoverOf(text, 'privateKey', row))?.[1];
+    assert.deepEqual([0, 1, 2, 3, 4, 5].map(links), [
+      '[Deleted on line 6](#6)',
+      '[Created on line 1](#1)',
+      '[Deleted on line 16](#16)',
+      '[Imported on line 11](#11)',
+      '[Deleted on line 26](#26)',
+      '[Created on line 21](#21)',
+    ]);
+  });
+
+  it('takes a use before the first creation, or after the deletion, for the same key', () => {
+    const text = keyLog('CN_WRAP_KEY', 'CN_GENERATE_KEY', 'CN_DESTROY_OBJECT', 'CN_WRAP_KEY');
+    for (const row of [0, 1, 2, 3])
+      assert.doesNotMatch(hoverOf(text, 'privateKey', row), /another key/);
+  });
+
+  it('says why a certificate operation failed, and that it was done only if it succeeded', () => {
+    const sentenceFor = (response: string) => {
+      const event = { object_handle: 7, op_code: 'DestroyObject', response, attributes: null };
+      const log = AuditLog.of(JSON.stringify({ ...event, timestamp: Date.UTC(2026, 2, 12) }));
+      const { hover } = fieldHovers(log, 0).find(({ field }) => field.id === 'opCode')!;
+      return hover.paragraphs.map(phraseText).join();
+    };
+    assert.deepEqual(['OK', 'DuplicateAttribute', 'Unheard'].map(sentenceFor), [
+      'Deleted certificate `7`.',
+      'The operation failed: duplicate attribute.',
+      'The operation failed: `Unheard`.',
+    ]);
   });
 
   it('explains an opcode or a response that is printed without its code', () => {

@@ -102,6 +102,20 @@ describe('the search parser', () => {
     assert.match(faultsOf('since:03/04/2026')[0] ?? '', /can be/);
   });
 
+  it('reads a time after a colon and a blank, but other text there as words', () => {
+    assert.deepEqual(timeRangeOf('since: 2h until: 11:00'), [
+      '2026-03-12T10:00:00.000Z',
+      '2026-03-12T11:00:00.000Z',
+    ]);
+    assert.deepEqual(conditionsOf('since: 2h'), []);
+    const prose = 'since: startup';
+    assert.deepEqual([timeRangeOf(prose), faultsOf(prose)], [[undefined, undefined], []]);
+    assert.deepEqual(
+      conditionsOf(prose).map((one) => 'terms' in one && one.terms.map(({ wanted }) => wanted)),
+      [['since:', 'startup'].map((word) => ({ kind: 'word', word }))],
+    );
+  });
+
   it('parses any text without throwing, into terms that do not overlap', () => {
     const pieces = fc.oneof(
       fc.constantFrom(' ', '"', '-', ':', ',', '\\', 'user:', 'since:', 'NOT ', 'OR ', '“', '\\u{'),

@@ -175,6 +175,14 @@ describe('the Users and Keys views', () => {
     assert.equal(users.command, 'cloudhsm-cli user list');
   });
 
+  it('find a key by its handle in hexadecimal, even if no event names it', () => {
+    const model = explorerWithListings(logs, { 'keys.json': keys });
+    for (const handle of [unlistedKey, listedKey, 7]) {
+      const search = `0x${handle.toString(16).padStart(16, '0')}`;
+      assert.deepEqual(shownInventory(model, 'keys', search).terms, [`key:${handle}`]);
+    }
+  });
+
   it('find the keys and users that only a list has', () => {
     const users = userList({
       username: 'veteran',
