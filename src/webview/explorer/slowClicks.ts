@@ -3,7 +3,7 @@ const maxDrift = 4;
 
 /**
  * Delivers the clicks that the browser drops because new events redrew or moved their target between press and
- * release. The click goes to what was pressed: a button that has left the page still has its listener.
+ * release. The click goes to what was pressed: a control that has left the page still has its listener.
  */
 export function rescueSlowClicks(): void {
   document.addEventListener('mousedown', (press) => {
@@ -20,7 +20,7 @@ function awaitRelease(press: MouseEvent): void {
     done.abort();
     const drift = Math.hypot(release.clientX - press.clientX, release.clientY - press.clientY);
     const target =
-      path.find((one) => one.matches('button, [role=button]')) ??
+      path.find((one) => one.matches('button, [role=button], [type=checkbox], summary')) ??
       path.find(({ isConnected }) => isConnected);
     if (drift > maxDrift || release.target === path[0] || target === undefined) return;
     if (!clicked.includes(target)) target.dispatchEvent(new MouseEvent('click', release));

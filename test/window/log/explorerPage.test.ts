@@ -523,6 +523,40 @@ describe("the explorer's page in a browser of its own", () => {
     await waitForMessage('action', { id: 'remedy' });
   });
 
+  it('loses no click on a checkbox, a card or the notes when Findings is redrawn meanwhile', async () => {
+    await open({ state: { search: '', view: 'findings' } });
+    let redraws = 0;
+    const redraw = async (): Promise<void> => {
+      const when = `Redraw ${++redraws}`;
+      const card = {
+        ...{ id: 'one', levelName: 'High', headline: 'Refused', reason: undefined, when },
+        ...({ level: 'high', group: 'attention', isOfVerdict: true } as const),
+        ...{ steps: [], remarks: [], explanations: [], chart: undefined, events: undefined },
+      };
+      const findings = {
+        ...{ notes: [], verdict: undefined, chosen: undefined },
+        smallPrint: { line: '1 note', notes: ['The beginning has expired.'] },
+        groups: [{ group: 'attention', title: 'Needs attention' }] as const,
+        failures: { total: '', items: [card], more: undefined },
+      };
+      const message: ToFindings = { strings: findingsStrings(), findings };
+      await view.send({ type: 'view', view: 'findings', message });
+      await page.getByText(when).waitFor();
+    };
+    await redraw();
+    for (const [pressed, result] of [
+      ['.incident > input', '.incident > input:checked'],
+      ['.incident .disclosure', '.incident [aria-expanded="false"]'],
+      ['summary', '.smallPrint[open]'],
+    ] as const) {
+      await page.locator(pressed).hover();
+      await page.mouse.down();
+      await redraw();
+      await page.mouse.up();
+      await page.locator(result).waitFor();
+    }
+  });
+
   it('expands every incident of a wide Findings view, and shows hostile text there as text', async () => {
     await open({ size: { width: 1400, height: 710 }, state: { search: '', view: 'findings' } });
     const list = <Item>(make: (text: string, content: RichText) => Item) => ({

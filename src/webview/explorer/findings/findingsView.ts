@@ -120,7 +120,7 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   private createContext({ strings }: ToFindings): RenderContext {
-    const { host } = this;
+    const { host, displayed } = this;
     return {
       strings,
       links: host,
@@ -129,6 +129,8 @@ class FindingsView implements PageView<ToFindings> {
       setExpanded: (key, isExpanded) => {
         const others = (this.state.toggled ?? []).filter(([one]) => one !== key);
         this.saveState({ toggled: [...others.slice(1 - maxToggled), [key, isExpanded]] });
+        // A slow click has toggled a heading that was replaced between press and release.
+        if (this.displayed !== displayed) this.draw();
       },
       isLengthened: (list) => this.state.lengths?.[list] !== undefined,
       setLength: (list, length) => {
