@@ -56,9 +56,9 @@ export class ScopeSwitch {
     );
   }
 
-  /** The other tab may be open and live already, so this never turns Live off. */
+  /** The other tab may be open and live already, so this never turns Live off. Nor does it end a pause, which is free. */
   private withLive(request: TabRequest): TabRequest {
     const { mode } = this.live;
-    return mode === 'off' ? request : { ...request, live: mode === 'paused' ? 'on' : mode };
+    return mode === 'off' || mode === 'paused' ? request : { ...request, live: mode };
   }
 }

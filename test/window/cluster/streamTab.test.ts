@@ -172,6 +172,19 @@ describe('the tab of a stream', () => {
     assert.doesNotMatch((await explorer.page.locator('.banners').textContent()) ?? '', /mallory/);
   });
 
+  it('starts no billed session when it is left for the cluster while paused', async () => {
+    seedTwoStreams();
+    await open(labHsm(1), '6');
+    await explorer.page.getByRole('button', { name: 'Live' }).click();
+    await until('the live tail is open', () => endpoint.live.count === 1);
+    await window().runCommand('CloudHSM: Pause Live Events');
+    await until('the live tail is closed', () => endpoint.live.count === 0);
+    await explorer.scope.getByRole('button', { name: 'Show the whole cluster' }).click();
+    await explorer.waitForCoverage(/^16 events/);
+    await explorer.page.locator('.live[aria-pressed="false"]').waitFor();
+    assert.equal(endpoint.live.count, 0);
+  });
+
   it('separates live events from earlier ones with a “New since” row', async () => {
     const entries = labEntries(Date.now() - 60_000, 10);
     seed(labHsm(1), entries.slice(0, 8));
