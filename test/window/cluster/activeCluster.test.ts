@@ -79,6 +79,14 @@ describe('the cluster of the active tab', () => {
     await waitForPrompt('Query cluster-b');
   });
 
+  it('is not taken for the check of missing logs while it is the sample', async () => {
+    await window().runCommand('CloudHSM: Show the Sample Cluster');
+    await new ExplorerPage(window).waitForFindings();
+    await window().runCommand('CloudHSM: Why Are There No Logs?');
+    await window().pick('cluster-b');
+    await waitForActiveTab('cluster-b logs');
+  });
+
   it('is taken from its CloudTrail events, and for them', async () => {
     await window().runCommand('CloudHSM: Open CloudTrail Events');
     await window().pick('prod');

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { noLogsUri } from '../../addresses/noLogsAddress';
 import type { ClusterNode, ConnectionNode } from '../../tree/nodes';
-import { defaultLogGroupPrefix } from '../../../sources/model/connection';
+import { defaultLogGroupPrefix, sampleConnectionName } from '../../../sources/model/connection';
 import type { CommandFactory, CommandContext } from '../context';
 import { createClusterRanker, findActiveCluster } from '../pickers/activeCluster';
 import { pickOrType } from '../pickers/pickOrType';
@@ -34,7 +34,7 @@ async function askForAddress(
     return { connection: node.connection.name, logGroup: node.cluster.logGroup };
   }
   const active = node === undefined ? await findActiveCluster(context) : undefined;
-  if (active !== undefined) return active;
+  if (active !== undefined && active.connection !== sampleConnectionName) return active;
   const title = vscode.l10n.t('Why are there no logs?');
   const connection = node ?? (await pickConnectionRow(context, title, false));
   if (connection === undefined) return undefined;
