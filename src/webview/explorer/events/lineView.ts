@@ -84,7 +84,6 @@ export function renderTableLine(
         ),
       );
   }
-  row.dataset.line = String(number);
   row.classList.toggle('selected', isSelected);
   row.classList.toggle('active', isActive);
   row.setAttribute('aria-selected', String(isSelected));
