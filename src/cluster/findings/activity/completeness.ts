@@ -1,7 +1,9 @@
 /** Decides where the logs allow "never" and a total. Elsewhere, views say "not in log" and "at least". */
 import { partitionPoint } from '../../../log/collections/binarySearch';
 import { dayUsecs, type UsecsRange } from '../../../log/time/units';
-import { noEvent } from '../../record/recordLog';
+import { verbOf } from '../../record/commands';
+import { noEvent, type EventRef } from '../../record/recordLog';
+import { Unsuccessful } from '../../record/tables/eventLists';
 import { copyDelayUsecs } from '../../record/tables/copies';
 import type { Hsm } from '../../record/tables/hsms';
 import { dayOf } from '../../series';
@@ -79,22 +81,38 @@ function findSilenceEnd(facts: RecordFacts, hsm: Hsm, at: number): number {
   );
   pauses.push({ from: hsm.lastUsecs, to: facts.endUsecsOf(hsm) });
   // Logs that were read together end some minutes apart.
-  const isSilence = ({ from, to }: UsecsRange): boolean =>
-    hasEventForAllHsms(facts, from + reconnectUsecs, Math.min(to - copyDelayUsecs, at));
+  const isSilence = ({ from, to }: UsecsRange): boolean => {
+    const end = Math.min(to - copyDelayUsecs, at);
+    return (
+      hasEventForAllHsms(facts, from + reconnectUsecs, end) || hasWork(facts, from + dayUsecs, end)
+    );
+  };
   return pauses.findLast(isSilence)?.to ?? -Infinity;
 }
 
 /** Whether an inclusive time range has a login or the copy of a new key. Without one, an HSM may be idle. */
 function hasEventForAllHsms(facts: RecordFacts, from: number, to: number): boolean {
-  const { record, newKeyExtractions: copies } = facts;
-  const { logins } = record;
+  const { logins } = facts.record;
   const first = partitionPoint(logins.length, (at) => logins.at(at).knownUsecs < from);
   for (let at = first; at < logins.length && logins.at(at).knownUsecs <= to; at++) {
     const { sinceUsecs } = logins.at(at);
     // Running clients log in to an HSM that has just joined, and to no other.
     if (sinceUsecs !== undefined && !facts.isJoinTime(sinceUsecs)) return true;
   }
-  const copyUsecs = (at: number): number => record.usecsOf(copies[at] ?? noEvent);
-  const copy = partitionPoint(copies.length, (at) => copyUsecs(at) < from);
-  return copy < copies.length && copyUsecs(copy) <= to;
+  return hasEventIn(facts, facts.newKeyExtractions, from, to);
+}
+
+/** Whether a range has a command or a refused login. Any HSM may get those, but not all need to. */
+function hasWork(facts: RecordFacts, from: number, to: number): boolean {
+  const { events } = facts;
+  const opcodes = [...events.opcodes.keys()].filter((opcode) => verbOf(opcode) !== undefined);
+  return [...opcodes, Unsuccessful.refusedLogin].some((name) =>
+    hasEventIn(facts, events.withCopies(name), from, to),
+  );
+}
+
+function hasEventIn({ record }: RecordFacts, refs: ArrayLike<EventRef>, from: number, to: number) {
+  const usecsAt = (at: number): number => record.usecsOf(refs[at] ?? noEvent);
+  const first = partitionPoint(refs.length, (at) => usecsAt(at) < from);
+  return first < refs.length && usecsAt(first) <= to;
 }

@@ -66,6 +66,14 @@ describe('“Never” and the number of HSMs that hold a key', () => {
     ]);
   });
 
+  it('are withheld if an HSM logs nothing for over a day while clients use the others', () => {
+    for (const event of ['1.1 WRAP_KEY 5', '2.1 LOGIN bob !163']) {
+      const cells = (second: number) => keyCells([...start, `${second} a ${event}`]);
+      assert.ok(cells(day / 2).includes(whole), event);
+      assert.ok(cells(2 * day).includes(partial), event);
+    }
+  });
+
   it('are withheld for a key that is newer than the last event of an HSM', () => {
     assert.deepEqual(keyCells([...start, ...create(60, 8, 'ab')]), [
       whole,
