@@ -85,7 +85,7 @@ export function formatEffect(before: Verdict, after: Verdict): string {
   const closed = touched.filter((one) => !rowsOf(one).some((row) => leftRows.has(row)));
   const urgent = closed.filter(({ level }) => isUrgent(level)).length;
   const count = closed.length === 1 ? l10n.t('1 incident') : l10n.t('{0} incidents', closed.length);
-  const what = urgent > 0 ? l10n.t('{0} ({1} urgent)', count, urgent) : count;
+  const what = urgent > 0 ? l10n.t('{0} ({1} high or critical)', count, urgent) : count;
   const cut = touched.length - closed.length;
   return cut > 0
     ? l10n.t('Closes {0}, silences part of {1} more, and leaves {2} open.', what, cut, left.length)

@@ -112,7 +112,7 @@ async function askForReviews(
   const urgent = incidents.filter(({ level }) => isUrgent(level)).length;
   const several =
     urgent > 0
-      ? vscode.l10n.t('{0} incidents, {1} of them urgent', incidents.length, urgent)
+      ? vscode.l10n.t('{0} incidents, {1} of them high or critical', incidents.length, urgent)
       : vscode.l10n.t('{0} incidents', incidents.length);
   const what = second ? several : first.headline;
   const question = vscode.l10n.t('What did the review find? The answer appears in the report.');

@@ -141,7 +141,7 @@ describe('the effect of a proposed exception', () => {
       proposeException(exports.toSorted((one, other) => one.timeUsecs - other.timeUsecs)[0]!),
     );
     assert.ok(alarms(after).includes('high key-exported'));
-    assert.match(formatEffect(auditWith(), after), /^Closes 1 incident \(1 urgent\) and/);
+    assert.match(formatEffect(auditWith(), after), /^Closes 1 incident \(1 high or critical\) and/);
   });
 
   it('does not count an incident that only loses its first finding', () => {
