@@ -67,11 +67,12 @@ export function buildSubjectBanner(
   const sentences: RichText[] = [
     [...describeType(type, owner), ...describeCreation(history, format)],
   ];
+  const isWhole = showsAllHsms(subject, history, verdict);
   if (exports.length > 0) {
     const when = exports.slice(0, maxNamed).map((time) => format.date(time));
     const text =
       exports.length > maxNamed
-        ? l10n.t('exported {0} times', exports.length)
+        ? l10n.t(isWhole ? 'exported {0} times' : 'exported at least {0} times', exports.length)
         : l10n.t('exported on {0}', [...new Set(when)].join(', '));
     sentences.push([{ text }]);
   }
@@ -91,7 +92,7 @@ export function buildSubjectBanner(
         : labelledHandle(subject.key, keys[0] && lastLabelOf(facts, keys[0])),
     look: 'strong',
   };
-  const where = showsAllHsms(subject, history, verdict)
+  const where = isWhole
     ? format.plural(history.on.length, 'It is on 1 HSM', 'It is on {0} HSMs')
     : format.plural(history.on.length, 'It is on at least 1 HSM', 'It is on at least {0} HSMs');
   const on = history.deleted !== null || history.on.length === 0 ? [] : [{ text: `. ${where}` }];

@@ -43,6 +43,13 @@ describe('what is said of a key', () => {
     }
   });
 
+  it('is a least number of exports, if an HSM is silent', async () => {
+    const exports = [5, 6, 7].map((second) => `${second} a 1.1 WRAP_KEY 7`);
+    const life = (hsms: string) => run([...endingOn(hsms), ...exports], 'life', '--key', '7');
+    assert.match(await life('abc'), /exported 3 times\./);
+    assert.match(await life('ab'), /exported at least 3 times\./);
+  });
+
   it('is not that it is older than the log, if it was copied from an HSM without a log', async () => {
     const copy = ['0 a 1.1 LOGIN app', '60 a 1.1 INSERT_MASKED_OBJECT_USER 7'];
     assert.match(
