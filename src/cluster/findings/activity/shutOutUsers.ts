@@ -5,7 +5,7 @@ import { weekUsecs } from '../../../log/time/units';
 import { inventoryAtEnd, type InventoryUser } from './inventory/inventory';
 import { lockoutThreshold } from '../../record/lockouts';
 import { joinNames } from '../../phrases';
-import { endUsecsOf, longestPause, itemTimesUsecs } from '../../series';
+import { distinct, endUsecsOf, longestPause, itemTimesUsecs } from '../../series';
 import type { AuditContext } from './auditContext';
 import type { RecordFacts } from './recordFacts';
 
@@ -29,8 +29,8 @@ function* readLocked(facts: RecordFacts): Steps<readonly InventoryUser[]> {
 /** `nginx is probably locked` */
 export function formatLocked(users: readonly InventoryUser[]): string {
   const how = users.every(({ locked }) => locked) ? l10n.t('locked') : l10n.t('probably locked');
-  const who = joinNames(users.map(({ name }) => name));
-  return l10n.t(users.length === 1 ? '{0} is {1}' : '{0} are {1}', who, how);
+  const names = distinct(users.map(({ name }) => name));
+  return l10n.t(names.length === 1 ? '{0} is {1}' : '{0} are {1}', joinNames(names), how);
 }
 
 /** The names whose latest logins were refused, and whose next attempt is not yet overdue. */

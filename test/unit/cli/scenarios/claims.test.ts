@@ -86,6 +86,14 @@ describe('refusals after a password change', () => {
     assert.doesNotMatch(output, /outage/);
   });
 
+  it('name a locked user once, even if the name has two roles', async () => {
+    const [[name, text] = ['', '']] = Object.entries(
+      filesOf([...visit(-10, 'admin_app'), ...visit(1), ...refused]),
+    );
+    const files = { [name]: text.replaceAll('admin_app', 'app') };
+    assert.match((await runCommand(['audit', name], files)).stdout, /\. app is probably locked\./);
+  });
+
   it('rule out no later login if events are missing', async () => {
     const lines = [...refused, `${hour} a 1.1 -`, `${2 * hour} a 1.1 LOGOUT admin`];
     assert.match(await run(lines, 'audit'), /password\. The log shows no login after the last/);
