@@ -30,7 +30,6 @@ export async function canRepeatExport(
     const isCsv = first === csvHeader() || first === csvHeader(true);
     if (!isCsv && !first.startsWith('{"v":')) return false;
     const format = isCsv ? 'csv' : 'ndjson';
-    const who = first === csvHeader(true) || first.startsWith('{"v":2,');
     // No line has a line break inside, so one without a location equals none that has one.
     const withoutLocation = (line: string): string => line.replace(locations[format], '$1\n');
     const waiting = new Set(isCsv ? [] : [withoutLocation(first)]);
@@ -43,6 +42,8 @@ export async function canRepeatExport(
     };
     const printed = new LineCutter();
     await readAhead();
+    // A client's lines have version 1 even with --who, and may come first.
+    const who = first === csvHeader(true) || [...waiting].some((one) => one.startsWith('{"v":2,'));
     // A pipe can be read only once, and the events of a log group expire.
     const stored = operands.filter((one) => one !== '-' && io.identify?.(one)?.isPipe === false);
     await decode.run(

@@ -155,6 +155,14 @@ describe('--output', () => {
       });
     }
 
+    it('is replaced as ndjson --who if it begins with a client’s line', async () => {
+      const early = clientRecord().replace(/\d{4}-/, '2001-');
+      writeFileSync(pathOf('logs/app.log'), `${early}\n`);
+      await decode('logs/events.ndjson', '--format=ndjson', '--who');
+      assert.match(read('logs/events.ndjson'), /^\{"v":1,"kind":"client".*\n\{"v":2,/);
+      assert.equal((await decode('logs/events.ndjson', '--who')).code, 0);
+    });
+
     it('keeps its format after a run that found nothing', async () => {
       const [log, target] = [pathOf('logs/a.log'), pathOf('events.csv')];
       await decode('events.csv', '--where=failed');
