@@ -15,7 +15,9 @@ export function hasClientText({ log: { content }, rest }: EventBatch): boolean {
 export function eventlessFileMessage(
   file: { readonly bytes: number; readonly hasClientText: boolean },
   isPipe: boolean,
+  isGroup: boolean,
 ): string {
+  if (isGroup && file.bytes === 0) return l10n.t('there are no audit events in it.');
   if (isPipe && file.bytes > headLength) {
     return l10n.t(
       'there are no audit events in it. If it is a client log, save it to a file and run “cloudhsm-logs summary” on that: a pipe is recognised by its first 64 KB.',

@@ -70,6 +70,8 @@ export class InputNotes {
   readonly skipped = new SkippedFiles();
   /** The `stemOf` each client log that was read. */
   private readonly clientStems = new Set<string>();
+  /** The names of the log groups among the files. */
+  private readonly groups = new Set<string>();
 
   constructor(
     private readonly disk: Pick<Disk, 'identify' | 'read'>,
@@ -105,6 +107,7 @@ export class InputNotes {
 
   /** Adds a log group's own notes, each once. */
   addNotesOf(log: LogFile): void {
+    if (log.hsms !== undefined) this.groups.add(log.name);
     for (const note of log.notes?.() ?? []) this.addOnce(note);
   }
 
@@ -321,7 +324,7 @@ export class InputNotes {
     const other = this.otherOutputs.get(file);
     const isPipe = file === '-' || this.disk.identify?.(file)?.isPipe === true;
     const code = other !== undefined || tally.hasClientText ? 'eventless' : 'unknown-log';
-    this.add(code, file, other ?? eventlessFileMessage(tally, isPipe));
+    this.add(code, file, other ?? eventlessFileMessage(tally, isPipe, this.groups.has(file)));
   }
 
   /** The damaged archive in a folder that a file is, or is in. */

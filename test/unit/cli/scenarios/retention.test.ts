@@ -138,8 +138,9 @@ describe('a log group whose events expire @slow', () => {
 
       it('passes night after night if the cluster has no HSM, and says that nothing was compared', async () => {
         for (const _night of [1, 2]) {
-          const { code, stdout } = await verify(saved);
+          const { code, stdout, stderr } = await verify(saved);
           assert.equal(code, 0);
+          assert.match(stderr, /: there are no audit events in it\.\n$/);
           assert.match(stdout, /^Nothing was compared: .* the cluster has no HSM\.$/m);
           assert.doesNotMatch(stdout, /Verified/);
           saved = (await nextCheckpoint(saved)).stdout;
