@@ -2,10 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFile } from 'node:fs/promises';
-import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import * as path from 'node:path';
-import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { smallCluster } from '../../../fixtures/cluster/clusterStory';
@@ -22,16 +19,11 @@ import {
 } from '../../cluster/findings/scenarios/scenario';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { type Outcome, runOnDisk } from '../fakeIo';
+import { type Relay, startRelay } from '../relay';
 
 const script = path.resolve('examples/nightly.sh');
 export const clusterId = 'cluster-nightlytest';
 export const logGroup = `/aws/cloudhsm/${clusterId}`;
-
-/** Stands in for `cloudhsm-logs` and runs it in the tests' process, which has loaded the AWS SDK. */
-const relay = `#!/usr/bin/env bash
-exec 3<>"/dev/tcp/127.0.0.1/$RELAY"
-printf '%s\\t' "$@" >&3 && echo >&3 && read -r code <&3
-cat "$0.stdout" && cat "$0.stderr" >&2 && exit "$code"`;
 
 export function toStoredEvent({ usecs, text: message }: Pick<KnownEvent, 'usecs' | 'text'>) {
   return { timestamp: Number(usecs / 1000n), message, ingestionTime: Date.now() };
@@ -46,10 +38,10 @@ export function useNightlyJob(earlierActivity: Scenario) {
   let awsFiles: AwsFiles;
   let endpoint: Endpoint;
   let folder: TemporaryFolder;
-  let server: Server;
+  let relay: Relay;
   const cluster = smallCluster(1, false);
   /** The commands of the last run. */
-  const commands: string[][] = [];
+  const commands: (readonly string[])[] = [];
   const delivered = new Set<KnownEvent>();
   /** The process group of each run that has not ended. */
   const running = new Set<number>();
@@ -71,27 +63,12 @@ export function useNightlyJob(earlierActivity: Scenario) {
     // A missing permission must not fail a night.
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     folder = await temporaryFolder('nightly');
-    const writeProgram = (name: string, content: string) =>
-      writeFile(path.join(folder.path, name), content, { mode: 0o755 });
-    await writeProgram('cloudhsm-logs', relay);
-    await writeProgram(
-      'date',
-      '#!/bin/sh\nif [ "$1" = +%s ]; then echo "$NOW"; else echo "$STAMP"; fi',
-    );
-    const serve = async (socket: Socket): Promise<void> => {
-      // A killed job hangs up.
-      const lines = createInterface(socket).on('error', () => undefined);
-      const [line] = (await once(lines, 'line')) as [string];
-      const args = line.split('\t').slice(0, -1);
+    relay = await startRelay(folder.path, async ({ args }) => {
       commands.push(args);
-      const { code, stdout, stderr } = await runOnDisk(args, () => Number(cluster.now / 1000n));
-      await writeProgram('cloudhsm-logs.stdout', stdout);
-      await writeProgram('cloudhsm-logs.stderr', stderr);
+      const outcome = await runOnDisk(args, () => Number(cluster.now / 1000n));
       await hooks.afterCommand?.(args);
-      socket.on('error', () => undefined).end(`${code}\n`);
-    };
-    server = createServer((socket) => void serve(socket));
-    await once(server.listen(0, '127.0.0.1'), 'listening');
+      return outcome;
+    });
     cluster.pass(2 * daySeconds);
     earlierActivity(cluster);
     work(20);
@@ -99,7 +76,7 @@ export function useNightlyJob(earlierActivity: Scenario) {
   after(async () => {
     if (process.platform === 'win32') return;
     kill();
-    server.close();
+    relay.close();
     await Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]);
   });
   useShortBackoff();
@@ -122,17 +99,10 @@ export function useNightlyJob(earlierActivity: Scenario) {
   };
 
   const night = async (mode: readonly string[] = [], url = endpoint.url): Promise<Outcome> => {
-    const now = Number(cluster.now / 1_000_000n);
-    const env = {
-      PATH: `${folder.path}${path.delimiter}${process.env.PATH}`,
-      RELAY: String((server.address() as AddressInfo).port),
-      NOW: String(now),
-      STAMP: new Date(now * 1000).toISOString().slice(0, 10),
-      CLOUDHSM_RULES: hooks.rules,
-    };
+    const env = { ...relay.environment(Number(cluster.now / 1000n)), CLOUDHSM_RULES: hooks.rules };
     const args = [...mode, clusterId, state(), '--region', 'us-east-1', '--endpoint', url];
     commands.length = 0;
-    const child = spawn(script, args, { env, detached: true });
+    const child = spawn(script, args, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
     running.add(child.pid!);
     const [stdout, stderr, [code]] = await Promise.all([
       text(child.stdout),
