@@ -126,7 +126,7 @@ export async function sendAnswer(
     ...headers,
     'content-length': bytes.length,
     'x-amzn-requestid': requestId,
-    ...(date !== undefined && { date: new Date(date).toUTCString() }),
+    date: new Date(date ?? Date.now()).toUTCString(),
   });
   const half = bytes.length >>> 1;
   if (completeness === 'half') {

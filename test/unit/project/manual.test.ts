@@ -1,164 +1,182 @@
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
-import * as path from 'node:path';
-import { createNodeDisk } from '../../../src/answers/input/disk';
-import { runProgram } from '../../../src/cli/program';
-import { type Endpoint, startEndpoint } from '../../endpoint/server';
-import { fillWithRecipes, readingTimeMs, refusedClientLog } from '../../fixtures/manualScenes';
-import { temporaryFolder, type TemporaryFolder } from '../../host/temporaryFolder';
-import { type AwsFiles, makeAwsFiles } from '../sources/cloudwatch/awsFiles';
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import type { Context } from 'mocha';
+import { skip, skipOnWindows } from '../../host/skips';
+import { type Example, pages, type Passage, passagesIn, readPage } from './manual/examples';
+import {
+  exits,
+  type Expectation,
+  ofCommands,
+  prints,
+  ofFiles,
+  outputOf,
+  runElsewhere,
+} from './manual/expectations';
+import { needsShell, Reader } from './manual/reader';
+import { cluster, prepareScene } from './manual/scenes';
+import { fits, updateExample } from './manual/shownOutput';
 
 /*
- * Each line of an `sh` block is run, and must exit with 0. A `text` block right after it is the
- * standard output of its last line, on a terminal of 120 columns. There, `…` stands for the rest of a
- * line, or alone for any lines. CLOUDHSM_TEST_UPDATE=1 rewrites the lines that differ.
+ * An example is a line of an `sh` block, a `cloudhsm-logs` command in a sentence, or any other block.
+ * Each needs one of these:
+ * - a `text` block right after its block, with the standard output of the last line, which must exit
+ *   with 0. CLOUDHSM_TEST_UPDATE=1 rewrites the lines that differ;
+ * - an entry in `manual/expectations.ts`;
+ * - a comment before its block or paragraph, such as `<!-- Not run: needs root. -->`.
  */
-const pages = ['docs/tutorial.md', 'docs/recipes.md'];
 
-const read = (page: string): string => readFileSync(page, 'utf8').replaceAll('\r\n', '\n');
-const linesOf = (text: string): readonly string[] =>
-  text
-    .trimEnd()
-    .split('\n')
-    .map((line) => line.trimEnd());
-
-const examplePattern = /^```sh\n([^`]*)^```\n(?:\n```text\n([^`]*)^```\n)?/gm;
-/** A file that the reader is told to save. */
-const filePattern = /Save this as `(\S+)`:\n\n```json\n([^`]*)^```\n/gm;
-
-function examplesIn(page: string) {
-  return Array.from(read(page).matchAll(examplePattern), ([whole, commands = '', shown]) => ({
-    whole,
-    commands: linesOf(commands),
-    shown,
-  }));
+function expectationOf({ text, isCommand }: Example): Expectation | undefined {
+  if (isCommand) return ofCommands[text];
+  return Object.entries(ofFiles).find(([part]) => text.includes(part))?.[1];
 }
 
-/** The CloudHSM CLI's commands, which are played on a simulated cluster. */
-function drill(): readonly string[] {
-  const [, commands] = /^```text\n(login [^`]*)^```/m.exec(read('docs/recipes.md')) ?? [];
-  assert.ok(commands !== undefined, 'the recipes have no drill');
-  return linesOf(commands);
-}
+const isRunHere = ({ text, excuse }: Example): boolean =>
+  excuse === undefined && !(text in runElsewhere);
 
-/** Reads only the syntax that the shells of all systems share: double quotes. */
-function parse(command: string): readonly string[] {
-  const [, line = ''] = /^cloudhsm-logs (.*)$/.exec(command) ?? [];
-  assert.match(line, /^(?:[\w .,:=/-]|"[\w .,:=*-]*")+$/, `cannot run: ${command}`);
-  return Array.from(line.matchAll(/"[^"]*"|\S+/g), ([word]) => word.replaceAll('"', ''));
-}
+const isUnchecked = (example: Example): boolean =>
+  isRunHere(example) && (example.shown ?? expectationOf(example)) === undefined;
 
-/** Runs a command in the folder, and returns what it prints on the terminal. */
-async function run(command: string, folder: string): Promise<string> {
-  const args = parse(command);
-  const pieces: Buffer[] = [];
-  let stderr = '';
-  const home = process.cwd();
-  process.chdir(folder);
-  try {
-    const code = await runProgram(args, {
-      ...createNodeDisk(),
-      isTerminal: true,
-      width: 120,
-      nowMs: () => readingTimeMs,
-      write: (text) => Promise.resolve(void pieces.push(Buffer.from(text))),
-      complain: (text) => (stderr += text),
-      onInterrupt: () => () => undefined,
-    });
-    assert.equal(code, 0, `${command} exits with ${code}\n${stderr}`);
-  } finally {
-    process.chdir(home);
-  }
-  const output = Buffer.concat(pieces).toString();
-  const [, file] = / -o (\S+)/.exec(command) ?? [];
-  const written = file === undefined ? output : read(path.join(folder, file));
-  assert.notEqual(written, '', `${command} writes nothing`);
-  return output;
-}
-
-function fits(shown: string, output: string): boolean {
-  const lines = linesOf(shown).map((line) =>
-    line.trim() === '…'
-      ? '(?:.*\\n)*'
-      : `${line.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replace(/ ?…$/, '.*')}\\n`,
-  );
-  return new RegExp(`^${lines.join('')}$`).test(`${linesOf(output).join('\n')}\n`);
-}
-
-/** Replaces each line that the output lacks with the most similar one, and keeps the elisions. */
-function updateExample(shown: string, output: string): string {
-  const lines = linesOf(output);
-  if (!shown.includes('…')) return `${lines.join('\n')}\n`;
-  const replace = (line: string): string => {
-    if (line.trim() === '…' || lines.some((one) => fits(line, one))) return line;
-    const words = line.trim().split(/ +/);
-    const countSharedWords = (one: string): number =>
-      words.filter((word) => one.includes(word)).length;
-    const [closest = ''] = lines.toSorted(
-      (one, other) => countSharedWords(other) - countSharedWords(one),
-    );
-    if (!line.endsWith('…')) return closest;
-    return `${(closest.match(/ *\S+/g) ?? []).slice(0, words.length - 1).join('')} …`;
-  };
-  return `${linesOf(shown).map(replace).join('\n')}\n`;
-}
+const examplesIn = (text: string): readonly Example[] =>
+  passagesIn(text).flatMap(({ examples }) => examples);
 
 describe('the manual', () => {
-  for (const page of pages) {
-    it(`has only commands and output that these tests can check in ${page}`, () => {
-      const rest = read(page)
-        .replaceAll(examplePattern, '')
-        .replaceAll(filePattern, '')
-        .replace(drill().join('\n'), '');
-      assert.doesNotMatch(rest.replace('```text\n\n```', ''), /```|~~~|cloudhsm-logs \w/);
-      const commands = examplesIn(page).flatMap((example) => example.commands);
-      assert.notEqual(commands.length, 0);
-      for (const command of commands) parse(command);
-    });
-  }
+  const examples = pages.map(readPage).flatMap(examplesIn);
+
+  it('has the output of each example, or an expectation in manual/expectations.ts', () => {
+    assert.deepEqual(
+      examples.filter(isUnchecked).map(({ text }) => text),
+      [],
+    );
+  });
+
+  it('would fail for a new example in any form', () => {
+    const page = [
+      'Run `cloudhsm-logs new\none`.\n',
+      '```sh\ncloudhsm-logs new two # why\ncloudhsm-logs shown\n```\n\n```text\noutput\n```\n',
+      '1. Run:\n   ```sh\n   three \\\n     --more\n   ```\n',
+      '<!-- Not run: needs root. -->\n\n```sh\nsudo true\ncloudhsm-logs new four\n```\n',
+      '~~~json\n5\n~~~\n',
+    ].join('\n');
+    assert.deepEqual(
+      examplesIn(page)
+        .filter(isUnchecked)
+        .map(({ text }) => text),
+      [
+        'cloudhsm-logs new one',
+        'cloudhsm-logs new two',
+        'three --more',
+        'cloudhsm-logs new four',
+        '5\n',
+      ],
+    );
+  });
+
+  it('leaves out an example only if it needs AWS or root', () => {
+    for (const { text, excuse } of examples)
+      if (excuse !== undefined) assert.match(excuse, /^needs (?:root|AWS \w+)/, text);
+  });
+
+  it('leaves building, installing and starting to tests that exist', () => {
+    for (const [file, text] of Object.values(runElsewhere))
+      assert.ok(readPage(file).includes(text), `${file} lacks: ${text}`);
+  });
+
+  it('has an example for each expectation', () => {
+    const texts = examples.map(({ text }) => text);
+    const unused = [
+      ...Object.keys({ ...ofCommands, ...runElsewhere }).filter((line) => !texts.includes(line)),
+      ...Object.keys(ofFiles).filter((part) => !texts.some((text) => text.includes(part))),
+    ];
+    assert.deepEqual(unused, []);
+  });
 });
 
-/** The commands of a page build on each other's files. */
-describe('the commands of the manual @slow', () => {
-  let awsFiles: AwsFiles;
-  let endpoint: Endpoint;
-  let folder: TemporaryFolder;
+function skipWithoutPrograms(context: Context, examples: readonly Example[]): void {
+  for (const { text, isCommand } of examples) {
+    if (isCommand ? !needsShell(text) : !text.includes('cloudhsm-nightly')) continue;
+    skipOnWindows(context, 'shell');
+    for (const program of text.match(/\b(?:aws|jq|ssh-keygen|sha256sum)(?= |$)/g) ?? [])
+      if (spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0)
+        skip(context, `${program} is not installed`);
+  }
+}
 
-  before(async () => {
-    awsFiles = await makeAwsFiles();
-    endpoint = await startEndpoint();
-    awsFiles.setEnvironment({
-      AWS_ACCESS_KEY_ID: 'AKIAEXAMPLE',
-      AWS_SECRET_ACCESS_KEY: 'secret',
-      AWS_REGION: 'us-east-1',
-      AWS_ENDPOINT_URL: endpoint.url,
+function assertShown(page: string, { source }: Passage, shown: string, output: string): void {
+  if (fits(shown, output)) return;
+  const corrected = updateExample(shown, output);
+  if (process.env.CLOUDHSM_TEST_UPDATE === '1' && fits(corrected, output)) {
+    const updated = source.replace(`text\n${shown}`, () => `text\n${corrected}`);
+    writeFileSync(
+      page,
+      readPage(page).replace(source, () => updated),
+    );
+  } else assert.equal(output, shown);
+}
+
+for (const page of pages) {
+  const passages = passagesIn(readPage(page)).filter(({ examples }) => examples.some(isRunHere));
+  if (passages.length === 0) continue;
+
+  /** The examples of a page build on each other's files. */
+  describe(`the examples of ${page} @slow`, () => {
+    let reader: Reader;
+    before(async () => {
+      reader = await Reader.start();
+      await prepareScene(page, reader);
     });
-    // Lookups are half a second apart, and no example shows what they find.
-    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
-    fillWithRecipes(endpoint, drill());
-    folder = await temporaryFolder('manual');
-    writeFileSync(path.join(folder.path, 'cloudhsm-pkcs11.log'), refusedClientLog());
-    for (const [, name = '', text = ''] of pages.map(read).join('').matchAll(filePattern))
-      writeFileSync(path.join(folder.path, name), text);
-    await run('cloudhsm-logs checkpoint cluster-production2 -o last.json', folder.path);
-  });
-  after(() => Promise.all([endpoint.stop(), folder.remove(), awsFiles.remove()]));
+    after(() => reader.stop());
 
-  for (const page of pages) {
-    for (const { whole, commands, shown } of examplesIn(page)) {
-      it(`runs as ${page} shows: ${commands.at(-1)}`, async () => {
-        let output = '';
-        for (const command of commands) output = await run(command, folder.path);
-        if (shown === undefined || fits(shown, output)) return;
-        const corrected = updateExample(shown, output);
-        if (process.env.CLOUDHSM_TEST_UPDATE === '1' && fits(corrected, output)) {
-          const example = whole.replace(`text\n${shown}`, () => `text\n${corrected}`);
-          writeFileSync(
-            page,
-            read(page).replace(whole, () => example),
-          );
-        } else assert.equal(output, shown);
+    for (const passage of passages) {
+      const examples = passage.examples.filter(isRunHere);
+      const name = examples.at(-1)!.text.replaceAll(/\s+/g, ' ').slice(0, 100);
+      it(`do what the page says: ${name}`, async function () {
+        skipWithoutPrograms(this, examples);
+        for (const example of examples) {
+          const { text, shown } = example;
+          if (shown === undefined) await expectationOf(example)?.(text, reader);
+          else assertShown(page, passage, shown, await outputOf(text, reader));
+        }
       });
     }
-  }
+  });
+}
+
+describe('the limits that the manual states @slow', () => {
+  let reader: Reader;
+  before(async () => {
+    reader = await Reader.start();
+    await prepareScene('docs/search.md', reader);
+  });
+  after(() => reader.stop());
+  const check = (args: string, expectation: Expectation) =>
+    expectation(`cloudhsm-logs ${args}`, reader);
+
+  it('infers senders in the table of fetched events, but only from those that match', async () => {
+    const theft = `${cluster} --since 2026-04-16T23:00 --until 2026-04-17 --columns opcode,by`;
+    await check(`fetch ${theft}`, prints(/^CN_WRAP_KEY +signing_app \(inferred\)$/m));
+    await check(`search ${theft} --opcode wrap_key`, prints(/^CN_WRAP_KEY +-$/m));
+    await check(
+      `fetch ${theft} --where by:signing_app`,
+      prints(/^(?![^]*CN_WRAP_KEY)[^]*CN_LOGIN/),
+    );
+  });
+
+  it('takes --cache in decode, but not in fetch or search', async () => {
+    await check(`decode ${cluster} --cache cache --limit 1`, prints(/Initialisation start/));
+    for (const command of ['fetch', 'search'])
+      await check(`${command} ${cluster} --cache cache`, exits(2, /--cache/));
+  });
+
+  it('writes text if the command lacks the format of the file’s name', () =>
+    check('decode exported/ -o events.json', prints(/events\.json is written as plain text/)));
+
+  it('takes no * in life --key', () =>
+    check('life --sample --key "release-*"', exits(2, /Use a whole label/)));
+
+  it('reads a folder that is named after the cluster, unless the log group is named', async () => {
+    reader.save(`${cluster}/hsm-a.log`, reader.read('hsm-a.log'));
+    await check(`summary ${cluster}`, prints(/^Events +422$/m));
+    await check(`summary /aws/cloudhsm/${cluster}`, prints(/^Events +889$/m));
+  });
 });
