@@ -3,6 +3,7 @@ import type { Locator } from 'playwright-core';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../endpoint/sampleData';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { until } from '../../host/until';
 import { takePicture } from '../pictures';
 import { modifier, shortcuts } from '../shortcuts';
 import { editorAction, rowAction, rowMenu } from '../treeActions';
@@ -86,7 +87,12 @@ describe('a connection to CloudWatch Logs in the window', () => {
     // With a modifier, a click selects the row and does not open it.
     await (await window().treeRow(cluster)).click({ modifiers: [modifier] });
     await window().runCommand('CloudHSM: Copy ARN');
-    await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
+    const clipboard = () => page.evaluate<string>('navigator.clipboard.readText()');
+    await until('something is copied', async () => (await clipboard()) !== '');
+    assert.equal(
+      await clipboard(),
+      `arn:aws:logs:us-east-1:123456789012:log-group:/aws/cloudhsm/${cluster}`,
+    );
   });
 
   it('opens a stream at its newest events, and loads older ones from the title bar @journey', async () => {

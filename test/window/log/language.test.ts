@@ -168,9 +168,8 @@ describe('reading an audit log with the tools of the editor', () => {
     await page.keyboard.press('Shift+F12');
     const list = page.locator('.reference-zone-widget .ref-tree .monaco-list-row');
     await list.first().waitFor();
-    const rows = (await list.allTextContents()).map(plainText).join('\n');
-    assert.match(rows, /CN_GENERATE_KEY/);
-    assert.match(rows, /CN_WRAP_KEY/);
+    const opcodes = (await list.allTextContents()).map((row) => /CN_\w+/.exec(row)?.[0]);
+    assert.deepEqual(opcodes, ['CN_GENERATE_KEY', 'CN_WRAP_KEY']);
     await takePicture(window(), 'references');
     await page.keyboard.press('Escape');
   });
@@ -300,21 +299,26 @@ describe('reading an audit log with the tools of the editor', () => {
   });
 
   for (const theme of themes) {
-    it(`has readable hints after values in ${theme}, and none when they are off`, async () => {
+    it(`has whole hints after values in ${theme}, and none when they are off`, async () => {
       const colours = { 'workbench.colorTheme': themeSetting(theme) };
       await changeSettings(window(), { ...colours, 'cloudhsm.inlayHints': 'on' });
       await window().openFile('way.hsmaudit');
       await window().goToLine(1);
-      await window().line('Generate symmetric key');
-      await window().line('+2.0 s');
-      await window().line('the password was wrong'); // VS Code would otherwise truncate it here
+      for (const hinted of [
+        /\(0x17\)\s*Generate symmetric key/,
+        /usecs:\d+\s*\+2\.0 s$/,
+        /RET_USER_LOGIN_FAILURE\s*The .* the password was wrong$/, // VS Code would otherwise truncate it
+      ]) {
+        await until(`a line matches ${hinted}`, async () =>
+          (await window().lineTexts()).some((line) => hinted.test(line)),
+        );
+      }
       await takePicture(window(), `hints-${theme.toLowerCase().replaceAll(' ', '-')}`);
-      await changeSettings(window(), colours);
-      await window()
-        .lines()
-        .filter({ hasText: /Generate.symmetric.key/ })
-        .first()
-        .waitFor({ state: 'detached' });
+      await changeSettings(window(), { ...colours, 'cloudhsm.inlayHints': 'off' });
+      await until('the editor shows only the text of the log', async () => {
+        const shown = await window().lineTexts();
+        return shown.length > 20 && shown.every((line) => log.includes(line));
+      });
     });
 
     it(`has the same colours in a document too large for VS Code to highlight, in ${theme}`, async () => {
