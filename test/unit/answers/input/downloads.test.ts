@@ -74,6 +74,9 @@ describe('a download', () => {
         statistics: { recordsMatched: 9 },
       }),
     },
+    'all rows of a query, of which one was delivered twice': {
+      a: limitedResult([...all, all.at(-1)!], all.length + 1),
+    },
     'an error followed by a successful retry': {
       ...rawB,
       [`${hsmA}.log`]: rawLog(eventsOfA.slice(0, -4)) + throttled,

@@ -40,6 +40,7 @@ describe('the text of an audit @slow', () => {
     assert.match(text, /^Why it is high\n {2}high +key-exported /m);
     assert.match(text, /^ {2}low +unusual-login .* usual level is medium\. There is too little/m);
     assert.match(text, /^Events\n[^]*23:44:45 +signing_app\* +Exported key .*262155.*524400$/m);
+    assert.match(text, /^Times are UTC\. \* marks a user who is inferred from the login\.$/m);
   });
 
   it('folds the events of an incident, and says if it has none', async () => {

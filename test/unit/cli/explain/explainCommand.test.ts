@@ -246,6 +246,11 @@ describe('the explain command', () => {
     assert.match(stdout, /^ {2}Response : 163[^]*^ {2}HSM code 163/m);
   });
 
+  it('explains the response of an audit event that succeeded', async () => {
+    const { stdout } = await explain(['-'], auditLog(auditText()));
+    assert.match(stdout, /^Opcode CN_LOGIN[^]*^HSM code 0 \(0x0\): SUCCESS/m);
+  });
+
   it('reports text that contains nothing known, or cannot be read', async () => {
     const unknown = await explain(['hello', 'world']);
     assert.deepEqual([unknown.code, unknown.stdout], [1, '']);

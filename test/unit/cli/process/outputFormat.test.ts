@@ -37,6 +37,24 @@ describe('the format of --output', () => {
     });
   }
 
+  it('stays the same if a pattern also names the empty file that an earlier run left', async () => {
+    const folder = await temporaryFolder('format');
+    try {
+      const log = path.join(folder.path, 'a.log');
+      const output = path.join(folder.path, 'all.csv');
+      fs.writeFileSync(log, loginText({ sequence: 1 }));
+      const formatAfter = (earlier: string) => {
+        fs.writeFileSync(output, earlier);
+        const parsed = parseCommandLine(['decode', log, output], cliCommands);
+        assert.ok(parsed.kind === 'run');
+        return chooseFormatByName(output, parsed.command, parsed.args).args.values.format;
+      };
+      assert.deepEqual([formatAfter(''), formatAfter('a table\n')], ['csv', undefined]);
+    } finally {
+      await folder.remove();
+    }
+  });
+
   it('writes CSV beside an input folder, and can be rerun with its output inside that folder', async () => {
     const folder = await temporaryFolder('format');
     try {

@@ -3,6 +3,7 @@ import { PassThrough } from 'node:stream';
 import { mock } from 'node:test';
 import { WriteStream } from 'node:tty';
 import { processIo } from '../../../../src/cli/process/processIo';
+import { all } from '../../sources/pages';
 
 describe('a terminal', () => {
   const { env } = process;
@@ -23,6 +24,20 @@ describe('a terminal', () => {
     try {
       assert.match(await stderrOf(true, 5000), /Waiting for data from standard input/);
       assert.deepEqual([await stderrOf(true, 0), await stderrOf(false, 5000)], ['', '']);
+    } finally {
+      mock.timers.reset();
+    }
+  });
+
+  it('gets no notice about standard input that has ended without data', async () => {
+    const [stdin, stderr] = [new PassThrough(), Object.assign(new PassThrough(), { isTTY: true })];
+    const streams = { stdin, stdout: process.stdout, stderr } as unknown as NodeJS.Process;
+    stdin.end();
+    mock.timers.enable({ apis: ['setTimeout'] });
+    try {
+      await all(processIo(streams, { onInterrupt: () => () => undefined }).read('-'));
+      mock.timers.tick(5000);
+      assert.equal(stderr.read(), null);
     } finally {
       mock.timers.reset();
     }

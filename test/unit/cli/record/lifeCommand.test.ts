@@ -85,3 +85,17 @@ describe('the text output of life @slow', () => {
     );
   });
 });
+
+describe('the legend of life', () => {
+  async function legendFor(...args: readonly string[]): Promise<string | undefined> {
+    const file = 'hsm-a4tzqk7wnme.log';
+    const files = { [file]: auditLog(loginOf('alice')) };
+    const { stdout } = await runCommand(['life', file, '--user', 'alice', ...args], files);
+    return /^Times are .*/m.exec(stdout)?.[0];
+  }
+
+  it('names the time zone, and the option that lists every event', async () => {
+    assert.equal(await legendFor(), 'Times are UTC. --all lists every event.');
+    assert.equal(await legendFor('--local'), 'Times are local. --all lists every event.');
+  });
+});

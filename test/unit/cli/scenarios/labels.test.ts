@@ -32,6 +32,12 @@ describe('labels on the command line', () => {
     assert.deepEqual(rowsIn(byHandle.stdout, 'lives', 'label'), [[null], ['tls-root']]);
   });
 
+  it('keep their list among the tables of state when a search narrows the keys', async () => {
+    const { stdout } = await run('state', '--format', 'json', '--where', 'key:tls-root');
+    assert.deepEqual(rowsIn(stdout, 'keys', 'label'), [['tls-root']]);
+    assert.equal(rowsIn(stdout, 'listings')?.length, 1);
+  });
+
   it('select the history of every key with that label, and note that it is not unique', async () => {
     const { stdout, stderr } = await run('life', '--key', 'twin');
     assert.match(stdout, /^Key twin 9: .*\nKey twin 10: [^]*Created key twin 9 /);

@@ -112,6 +112,11 @@ describe('input that could hide a command', () => {
 
   it('is not reported for undamaged logs', async () => assert.equal((await audit(logs())).code, 0));
 
+  it('is not reported for an unknown opcode among known ones', async () => {
+    const files = editEvents(/^Opcode.*/m, 'Opcode : X (0x999)', login(3));
+    assert.deepEqual(headlinesOf((await audit(files)).stdout), []);
+  });
+
   for (const [kind, files, headline] of kinds)
     it(`is a high finding, which an exception for ${kind} suppresses`, async () => {
       const { code, stdout } = await audit(files);

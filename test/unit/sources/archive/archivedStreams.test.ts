@@ -6,7 +6,11 @@ import { ArchivedStreams } from '../../../../src/sources/archive/archivedStreams
 import { CloudWatchSource } from '../../../../src/sources/cloudwatch/cloudWatchSource';
 import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
 import { listAllStreams } from '../../../../src/sources/model/logSource';
-import { durableCacheFiles, nodeCacheFiles } from '../../../../src/sources/cache/cacheFiles';
+import {
+  type CacheFiles,
+  durableCacheFiles,
+  nodeCacheFiles,
+} from '../../../../src/sources/cache/cacheFiles';
 import type { Endpoint } from '../../../endpoint/server';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { numberedEvent, numberedEvents } from '../../../fixtures/clusterTab';
@@ -42,7 +46,10 @@ describe('an archive whose events have expired in CloudWatch', () => {
   afterEach(() => Promise.all([folder.remove(), backup.remove()]));
 
   /** One run, a day after the last. */
-  async function read(files = nodeCacheFiles, { logGroup = group, url = endpoint.url } = {}) {
+  async function read(
+    files = nodeCacheFiles,
+    { logGroup = group, url = endpoint.url, signal = new AbortController().signal } = {},
+  ) {
     clock.time += dayMs;
     const connection = { name: 'test', region: 'us-east-1', endpoint: endpoint.url };
     const source = new CloudWatchSource(connection, { rates: eagerRates() });
@@ -51,7 +58,7 @@ describe('an archive whose events have expired in CloudWatch', () => {
     const listed = await listAllStreams(source, cluster);
     const messages: string[] = [];
     const cache = new ArchivedStreams({
-      ...{ source, cluster, clock, files, listed, folder: folder.path },
+      ...{ source, cluster, clock, files, listed, signal, folder: folder.path },
       key: [connection.region, url],
       random: () => 0.5,
       tell: (sentence) => messages.push(sentence),
@@ -91,6 +98,20 @@ describe('an archive whose events have expired in CloudWatch', () => {
     assert.equal((await read()).count, 30);
   });
 
+  it('stops if it is cancelled while it fetches, instead of returning a part', async () => {
+    append(30, 40);
+    const abort = new AbortController();
+    const files: CacheFiles = {
+      ...nodeCacheFiles,
+      append(file, bytes) {
+        abort.abort();
+        return nodeCacheFiles.append(file, bytes);
+      },
+    };
+    await assert.rejects(read(files, { signal: abort.signal }), { name: 'AbortError' });
+    assert.equal((await read()).count, 70);
+  });
+
   for (const [after, file] of ['stream.json', 'retention-', '.index', '.text'].entries()) {
     it(`names an unreadable ${file} file in the error, and changes nothing`, async () => {
       const before = filesEnding('');
@@ -125,6 +146,14 @@ describe('an archive whose events have expired in CloudWatch', () => {
         assert.deepEqual([count, damage], [70, []]);
     });
   }
+
+  it('counts the events of a damaged file as lost even if no tally has counted them', async () => {
+    for (const file of filesEnding(''))
+      if (path.basename(file).startsWith('held-')) fs.rmSync(file);
+    filesEnding('.text').forEach(overwrite);
+    const { damage } = await read();
+    assert.match(damage[0]!.sentence, /up to 30 events of hsm-a could not be fetched again/);
+  });
 
   it('reports each further loss with a new hash, until the .damaged files are deleted @slow', async () => {
     const loseAll = async (): Promise<string | undefined> => {

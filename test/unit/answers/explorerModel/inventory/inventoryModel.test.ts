@@ -333,6 +333,43 @@ describe('the Users and Keys views', () => {
     assert.equal(rows[0]!.exported, 'Not in log');
   });
 
+  it('sort by a column in either direction', () => {
+    const model = explorerWithListings(logs);
+    const sorted = (isDown: boolean) =>
+      shownInventory(model, 'keys', '', { column: 'made', isDown }).terms;
+    const terms = [listedKey, unlistedKey].map((handle) => `key:${handle}`);
+    assert.deepEqual([sorted(false), sorted(true)], [terms, terms.toReversed()]);
+  });
+
+  it('count the session keys of a user, and say that they are gone', () => {
+    const working = smallCluster();
+    const signer = working.connect().logIn('signing_app');
+    for (const key of [signer.makeSessionKey(), signer.makeSessionKey()]) signer.deleteKey(key);
+    const { shown } = shownInventory(explorerWithListings(recordLogs(working.events)), 'keys');
+    assert.deepEqual(
+      shown.groups.map(({ summary }) => summary),
+      ['2 by signing_app, none exported · All gone'],
+    );
+  });
+
+  it('suggest adding the logs of the other HSMs if keys were copied to them', () => {
+    const actions = (shownLogs: typeof logs) =>
+      shownInventory(explorerWithListings(shownLogs), 'keys').shown.notes.map(
+        ({ action }) => action?.id,
+      );
+    assert.ok(actions(logs.slice(0, 1)).includes('addLogs'));
+    assert.ok(!actions(logs).includes('addLogs'));
+  });
+
+  it('say that older keys may be missing, unless the log is whole or a list has them', () => {
+    const saysSo = (...args: Parameters<typeof explorerWithListings>): boolean =>
+      shownInventory(explorerWithListings(...args), 'keys').messages.some((message) =>
+        /^The log begins on .*Older keys are here only if/.test(message),
+      );
+    const late = scriptedLogs('0 a 1.1 LOGIN bob', '1 a 1.1 GENERATE_KEY 7');
+    assert.deepEqual([saysSo(late), saysSo(logs), saysSo(late, { keys })], [true, false, false]);
+  });
+
   it('say why they are empty', () => {
     const emptyMessage = (model: ExplorerModel, search = ''): string =>
       toPlainText(shownInventory(model, 'users', search).shown.empty!.content);

@@ -50,12 +50,15 @@ describe('the events that Live adds', () => {
   });
 
   it('include an event that was logged before Live began but arrived later', () => {
-    assert.deepEqual(tableOf(liveTab([0, 23], 24, 1)), [
-      'day',
-      'signer: Logged in',
-      '↑ New since 23:24',
-      'signer: Logged in',
-    ]);
+    // The arrivals begin before that event, or exactly with it.
+    for (const fromMinute of [1, 23]) {
+      assert.deepEqual(tableOf(liveTab([0, 23], 24, fromMinute)), [
+        'day',
+        'signer: Logged in',
+        '↑ New since 23:24',
+        'signer: Logged in',
+      ]);
+    }
   });
 
   it('have the “New since” line under the day on which Live began', () => {
