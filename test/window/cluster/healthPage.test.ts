@@ -179,7 +179,7 @@ describe("the health view's page in a browser of its own", function () {
 
   it('draws threshold lines only on a chart whose values come near them', async () => {
     const [warning, failure] = [
-      [0xcc, 0xa7, 0x00],
+      [0xe9, 0xae, 0x3c],
       [0xf1, 0x4c, 0x4c],
     ];
     await view.send({ type: 'page', page: quiet });
@@ -210,7 +210,7 @@ describe("the health view's page in a browser of its own", function () {
     ]);
     const [top, below] = await pixels([0xcc, 0xcc, 0xcc]);
     assert.ok(top + below > 400, `a line across, not ${top + below} pixels`);
-    const [advised, advisedBelow] = await pixels([0xcc, 0xa7, 0x00]);
+    const [advised, advisedBelow] = await pixels([0xe9, 0xae, 0x3c]);
     assert.ok(advised + advisedBelow > 300, 'the line at the same value is still there');
     const without = await savePicture();
     await view.send({ type: 'page', page: pageOf([points]) });

@@ -144,6 +144,6 @@ describe('client logs in CloudWatch', () => {
   it('are found with --text, which search --failed suggests @slow', async () => {
     assert.match((await run('search', group, '--failed')).stderr, /--text ERROR/);
     const { stdout } = await run('search', group, '--text', 'ERROR', '--format=table');
-    assert.match(stdout, /error +CKR_FUNCTION_FAILED/);
+    assert.match(stdout, /error +The call failed.* · CKR_FUNCTION_FAILED/);
   });
 });
