@@ -64,6 +64,7 @@ const fake = new Proxy(real, { get: (target, key) => target[String(key)] ?? iner
 /** A context for `activate()`. */
 export const fakeContext = {
   subscriptions: [] as unknown[],
+  workspaceState: { get: (_key: string, fallback?: unknown) => fallback },
   extension: {
     packageJSON: JSON.parse(
       readFileSync(path.join(projectRoot, 'package.json'), 'utf8'),
