@@ -72,7 +72,7 @@ function measure(folder: string, { what, unpack, goalRatio }: Delivery, hasJq: b
   return {
     ...timeFigure(what, ours),
     beside: ratio(ours, 'the pipeline', theirs),
-    goal: { words: `at most ${goalRatio} times`, met: ours <= goalRatio * theirs },
+    goal: { words: `ratio ≤ ${goalRatio}`, met: ours <= goalRatio * theirs },
   };
 }
 
