@@ -84,15 +84,19 @@ describe('a connection to CloudWatch Logs in the window', () => {
   it('runs a command from the palette on the selected row', async () => {
     await expand(prod);
     const { page } = window();
-    // With a modifier, a click selects the row and does not open it.
-    await (await window().treeRow(cluster)).click({ modifiers: [modifier] });
+    const row = await window().treeRow(cluster);
+    // The row is redrawn once CloudHSM has answered.
+    await row.getByText(/copy or deleted/).waitFor({ state: 'attached' });
+    // With a modifier, a click toggles the selection and does not open the row.
+    await until('the row is selected', async () => {
+      if ((await row.getAttribute('aria-selected')) === 'true') return true;
+      await row.click({ modifiers: [modifier] });
+      return false;
+    });
     await window().runCommand('CloudHSM: Copy ARN');
+    const arn = `arn:aws:logs:us-east-1:123456789012:log-group:/aws/cloudhsm/${cluster}`;
     const clipboard = () => page.evaluate<string>('navigator.clipboard.readText()');
-    await until('something is copied', async () => (await clipboard()) !== '');
-    assert.equal(
-      await clipboard(),
-      `arn:aws:logs:us-east-1:123456789012:log-group:/aws/cloudhsm/${cluster}`,
-    );
+    await until(`${arn} is copied`, async () => (await clipboard()) === arn);
   });
 
   it('opens a stream at its newest events, and loads older ones from the title bar @journey', async () => {
