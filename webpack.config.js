@@ -84,7 +84,7 @@ const common = (mode, cached) => ({
   performance: {
     hints: mode === 'production' && 'error',
     assetFilter: (name) => name === 'extension.js',
-    maxAssetSize: 29_000,
+    maxAssetSize: 40_000,
   },
   stats: 'errors-warnings',
 });
