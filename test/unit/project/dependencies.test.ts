@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 
 /** The package in `from 'a/b'`, `import 'a'`, `require('a')` or an `import()` with a comment. */
 const imported =
-  /(?:^(?:import|export|\}).* from |^import |\b(?:import|require)\(\s*(?:\/\*.*\*\/\s*)?)'(?!node:)((?:@[\w.-]+\/)?\w[\w.-]*)/gm;
+  /(?:^(?:import(?! type )|export|\}).* from |^import |\b(?:import|require)\(\s*(?:\/\*.*\*\/\s*)?)'(?!node:)((?:@[\w.-]+\/)?\w[\w.-]*)/gm;
 
 describe('the dependencies', () => {
-  it('are exactly the packages that the product imports', () => {
+  it('are exactly the packages that the product imports for more than types', () => {
     const packages = readdirSync('src', { recursive: true, encoding: 'utf8' })
       .filter((file) => file.endsWith('.ts'))
       .flatMap((file) => [...readFileSync(`src/${file}`, 'utf8').matchAll(imported)])
