@@ -16,7 +16,10 @@ export const companion = path.join(projectRoot, 'test', 'window', 'companion');
  */
 export async function askCompanion(
   settingsFile: string,
-  request: { readonly settings: Settings } | { readonly closeAll: true },
+  request:
+    | { readonly settings: Settings }
+    | { readonly closeAll: true }
+    | { readonly restartHost: true },
 ): Promise<void> {
   const file = (name: string): string => path.join(settingsFile, '..', `companion-${name}`);
   rmSync(file('answer'), { force: true });

@@ -36,7 +36,12 @@ module.exports.activate = ({ globalStorageUri }) => {
   const file = (name) => path.join(globalStorageUri.fsPath, '../..', `companion-${name}`);
   setInterval(() => {
     if (!existsSync(file('request'))) return;
-    const { settings } = JSON.parse(readFileSync(file('request'), 'utf8'));
+    const { settings, restartHost } = JSON.parse(readFileSync(file('request'), 'utf8'));
+    if (restartHost) {
+      // A served VS Code has no command for this, but restarts a host that ends. The next host answers.
+      writeFileSync(file('request'), JSON.stringify({ settings: {} }));
+      process.kill(process.pid, 'SIGKILL');
+    }
     rmSync(file('request'));
     (settings ? changeSettings(settings) : closeAll()).then(
       () => writeFileSync(file('answer'), 'done\n'),
