@@ -89,11 +89,11 @@ const doneToSessionKey: Readonly<Record<string, string>> = {
   CN_DESTROY_OBJECT: 'Deleted session key {0}',
 };
 
-export interface SentenceContext {
+export interface SentenceContext<Folds = EventFolds> {
   readonly logs: readonly ExploredLog[];
   readonly record: ClusterRecord | undefined;
   readonly names: ClusterNames | undefined;
-  readonly folds: EventFolds;
+  readonly folds: Folds;
 }
 
 /**
@@ -101,7 +101,7 @@ export interface SentenceContext {
  * @param hasDetails false for a line of several actions, whose details may differ
  */
 export function describeEventAt(
-  { logs, record, names, folds }: SentenceContext,
+  { logs, record, names, folds }: SentenceContext<Pick<EventFolds, 'events'>>,
   position: number,
   kind: EventKind,
   hasDetails = true,
