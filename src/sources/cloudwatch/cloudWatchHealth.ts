@@ -48,6 +48,8 @@ export interface HealthOptions extends ServiceClientOptions {
   readonly apis?: Partial<typeof sdkApis>;
   readonly nowMs?: () => number;
   readonly rates: ApiRates;
+  /** Receives each cluster that CloudHSM describes. */
+  readonly onFacts?: (facts: ClusterFacts) => void;
   /** Lists the HSMs, including deleted ones, that have logged since a time (Unix ms). */
   readonly hsms: (
     cluster: Cluster,
@@ -206,7 +208,11 @@ export class CloudWatchHealth implements HealthSource {
       { operation: 'DescribeClusters' },
       filters,
       signal,
-      ({ Clusters = [] }) => Clusters.flatMap(clusterFacts),
+      ({ Clusters = [] }) => {
+        const all = Clusters.flatMap(clusterFacts);
+        for (const facts of all) this.options.onFacts?.(facts);
+        return all;
+      },
     );
   }
 

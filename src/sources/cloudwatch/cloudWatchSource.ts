@@ -15,10 +15,16 @@ import {
 } from '../model/logSource';
 import { type RetryListener, Retries } from '../retries';
 import { collectPages, type ListPage } from '../model/listPage';
-import type { Cluster, GroupSettings, KnownStream, LogStream } from '../model/logGroup';
+import type {
+  Cluster,
+  ClusterIdentity,
+  GroupSettings,
+  KnownStream,
+  LogStream,
+} from '../model/logGroup';
 import { endOfTimeMs } from '../model/timeRange';
 import { accountOf } from '../model/arn';
-import type { HealthSource } from '../model/healthSource';
+import { clusterId, type HealthSource } from '../model/healthSource';
 import type { InsightsSource } from '../model/insightsSource';
 import { listEndpointOverrides } from './calls/serviceConnection';
 import { type GroupChoice, LogLists } from './logLists';
@@ -57,6 +63,8 @@ export class CloudWatchSource implements LogSource {
   private readonly client: ServiceClient<LogsApi>;
   private readonly rates: ApiRates;
   private readonly lists: LogLists;
+  /** By cluster id. */
+  private readonly nameTags = new Map<string, string | undefined>();
   private clockSkewMs = 0;
   private healthSource: Promise<HealthSource> | undefined;
   readonly insights: InsightsSource;
@@ -97,6 +105,11 @@ export class CloudWatchSource implements LogSource {
   health(): Promise<HealthSource> {
     this.healthSource ??= this.openHealth();
     return this.healthSource;
+  }
+
+  identify(cluster: Cluster): ClusterIdentity {
+    const id = clusterId(cluster);
+    return { id, nameTag: this.nameTags.get(id), region: this.connection.region };
   }
 
   endpoints(): Promise<readonly EndpointOverride[]> {
@@ -283,6 +296,7 @@ export class CloudWatchSource implements LogSource {
       ...this.options,
       nowMs: () => Date.now() + this.clockAhead,
       rates: this.rates,
+      onFacts: ({ id, nameTag }) => this.nameTags.set(id, nameTag),
       hsms: (cluster, since, signal) => this.hsms(cluster, since, signal),
     });
   }

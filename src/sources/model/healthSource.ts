@@ -95,6 +95,8 @@ export function loggedRecently(lastEventMs: number | undefined, nowMs: number): 
 /** A cluster as CloudHSM describes it. */
 export interface ClusterFacts {
   readonly id: string;
+  /** Its `Name` tag, unless that is blank. Untrusted. */
+  readonly nameTag?: string;
   /** `ACTIVE`, `UNINITIALIZED`, `INITIALIZED` and others. */
   readonly state: string | undefined;
   readonly stateMessage: string | undefined;

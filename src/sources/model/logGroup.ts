@@ -1,4 +1,5 @@
 /** A cluster as CloudWatch Logs stores it: a log group, its streams and their events. */
+import { printable } from '../../log/text/printable';
 import { accountOf, logGroupNameOf, parseLogGroupArn } from './arn';
 
 /** A cluster, identified by its log group. */
@@ -35,6 +36,23 @@ export function matchesLogGroup(cluster: Cluster, logGroup: string): boolean {
 export function clusterLabel({ name, logGroup }: Cluster): string {
   const account = accountOf(logGroup);
   return account === undefined ? name : `${name} ${account}`;
+}
+
+/** What tells people which cluster this is. */
+export interface ClusterIdentity {
+  readonly id: string;
+  /** Its `Name` tag. Untrusted, and not unique. */
+  readonly nameTag?: string | undefined;
+  readonly region?: string | undefined;
+}
+
+/** A tag can have 256 characters, which would push the id out of sight. */
+export const shownTagLength = 40;
+
+/** `production (cluster-likphkxygsn)`, or only the id. For display: a tag can change. */
+export function formatNamedCluster({ id, nameTag }: ClusterIdentity): string {
+  const shownId = printable(id, 80);
+  return nameTag === undefined ? shownId : `${printable(nameTag, shownTagLength)} (${shownId})`;
 }
 
 /** How a log group keeps its events. */

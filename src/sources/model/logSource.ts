@@ -7,7 +7,14 @@ import type { AwsConnection, EndpointOverride } from './connection';
 import type { InsightsSource } from './insightsSource';
 import { allTime } from './timeRange';
 import { HumanError } from '../humanError';
-import type { Cluster, GroupSettings, KnownStream, LogStream, StoredEvent } from './logGroup';
+import type {
+  Cluster,
+  ClusterIdentity,
+  GroupSettings,
+  KnownStream,
+  LogStream,
+  StoredEvent,
+} from './logGroup';
 import { type ListPage, collectPages, findInPages } from './listPage';
 
 /** A page of events, oldest first. May be empty. */
@@ -107,6 +114,8 @@ export interface LogSource {
   listings?(): Promise<readonly NamedListing[]>;
   /** Returns the same instance each time. Omitted if the source has only logs. */
   health?(): Promise<HealthSource>;
+  /** Sends no request, so it has the `Name` tag only once `health` has described the cluster. Omitted if the source does not call AWS. */
+  identify?(cluster: Cluster): ClusterIdentity;
   /** Lists the endpoints that the environment or a profile sets. Omitted if the source does not call AWS. */
   endpoints?(): Promise<readonly EndpointOverride[]>;
   /** Where CloudWatch Logs is reached. Omitted if the source does not call AWS. */

@@ -34,7 +34,7 @@ import type { LoadedLog, LogLoader } from '../../answers/loaders/logLoader';
 import { WatchedSafety } from './watchedSafety';
 import type { FileInput } from '../../answers/loaders/fileReading';
 import { findOpenDocument } from '../platform/openTexts';
-import { clusterFromLogGroup } from '../../sources/model/logGroup';
+import { type ClusterIdentity, clusterFromLogGroup } from '../../sources/model/logGroup';
 
 /** The logs opened for an explorer address. */
 export interface ExplorerSource {
@@ -43,6 +43,8 @@ export interface ExplorerSource {
   readonly nowMs: () => number;
   /** Only for a cluster. */
   readonly safety?: WatchedSafety;
+  /** Only for a cluster: its name and region in the connection that its events came from. */
+  readonly identify?: () => ClusterIdentity | undefined;
   /** Adds a log's document URI, for exports and text views. */
   readonly sourceLog: (log: LoadedLog, search: Search) => SourceLog;
   dispose(): void;
@@ -126,6 +128,7 @@ async function openClusterSource(
   return {
     loading,
     safety,
+    identify: () => first?.identify?.(listed),
     nowMs,
     sourceLog: (log, search) => {
       const isPatchy = loader.unread().length > 0;

@@ -4,10 +4,11 @@ import { explorerScheme } from '../addresses/schemes';
 import type { PageNote, Overview } from '../../answers/explorerModel/viewModel';
 import type { Listing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
+import { formatNamedCluster } from '../../sources/model/logGroup';
 import type { ExplorerDocument } from './explorerSource';
 
 /**
- * Adds the reader's notes and error to an overview. The error appears above the rows, or instead of
+ * Adds the cluster's name, and the reader's notes and error, to an overview. The error appears above the rows, or instead of
  * them if there are none.
  * @param remedyLabel the label of the button beside an error
  */
@@ -23,6 +24,11 @@ export function addLoadingStatus(
   const hasEvents = loaded.logs.some(({ log }) => log.length > 0);
   const hasClients = (loaded.clients ?? []).length > 0;
   const coverage = { ...overview.coverage, notes: [...overview.coverage.notes, ...notes] };
+  const cluster = source.identify?.();
+  if (cluster?.nameTag !== undefined) {
+    const title = formatNamedCluster(cluster);
+    coverage.notes.push({ ...plainNote(title), title, isBrief: true });
+  }
   const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
   if (hasClients && !hasEvents && !isReading && !loader.canFetch)
     coverage.notes.push(plainNote(l10n.t('Not linked to a cluster'), add));

@@ -78,7 +78,7 @@ export class BranchRows {
     // A cluster's log group may be on a later page.
     if (node.clusters.hasMore) return [];
     return unloggedClusters(node)
-      .filter(({ id }) => node.clusters.accepts(id))
+      .filter(({ id, nameTag }) => node.clusters.accepts(id, nameTag))
       .map((facts) => this.options.nodes.unloggedCluster(node, facts));
   }
 
@@ -98,7 +98,10 @@ export class BranchRows {
    * its children and their pending requests, so do that only if rows are added.
    */
   private async rowsOfFacts(node: ConnectionNode): Promise<readonly TreeNode[]> {
-    if (this.unloggedNodes(node).length > 0) return [node];
+    const mayMatchTag =
+      node.clusters.filter !== undefined &&
+      node.facts.all?.some(({ nameTag }) => nameTag !== undefined);
+    if (mayMatchTag || this.unloggedNodes(node).length > 0) return [node];
     return (await node.clusters.loadVisible()).items;
   }
 

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { accountOf } from '../../sources/model/arn';
 import type { ClusterFacts, HsmFacts } from '../../sources/model/healthSource';
+import { shownTagLength } from '../../sources/model/logGroup';
 import { clusterState } from './resourceState';
 import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
 import { formatBytes } from '../../log/text/quantities';
@@ -96,6 +97,7 @@ function descriptionParts(node: ClusterNode, facts: ClusterFacts | undefined): r
   if (clusterState(node) === 'unlisted') parts.push(vscode.l10n.t('copy or deleted'));
   // An active cluster is the usual case, and the side bar is narrow.
   if (facts?.state !== undefined && facts.state !== 'ACTIVE') parts.push(printable(facts.state));
+  if (facts?.nameTag !== undefined) parts.push(printable(facts.nameTag, shownTagLength));
   if (cluster.retentionDays !== undefined) parts.push(expiry(cluster.retentionDays));
   if (facts !== undefined) parts.push(hsmCount(facts.hsms.length));
   if (cluster.storedBytes !== undefined) parts.push(formatBytes(cluster.storedBytes));
@@ -109,6 +111,8 @@ function tooltip(
 ): readonly string[] {
   const { cluster, connection, hasLogGroup } = node;
   const lines: string[] = [];
+  if (facts?.nameTag !== undefined)
+    lines.push(vscode.l10n.t('Name: {0}', printable(facts.nameTag)));
   if (hasLogGroup) {
     lines.push(vscode.l10n.t('Log group {0}', printable(cluster.logGroup, 520)));
     lines.push(

@@ -53,6 +53,7 @@ export class NodeFactory {
             (cluster) => this.createCluster(node, cluster, true),
           ),
         nameOf: ({ cluster }) => cluster.name,
+        tagOf: ({ cluster }) => node.facts.of(cluster)?.nameTag,
         keyOf: ({ cluster }) => cluster.logGroup,
         favourites: () => favourites.namesUnder(node),
         filter: this.filters.get(connectionId(name)),

@@ -14,6 +14,8 @@ export interface NodeListOptions<Item> {
   readonly fetch: (signal: AbortSignal, prefix?: string) => AsyncIterable<ListPage<Item>>;
   /** The display name, which the filter matches. */
   readonly nameOf: (item: Item) => string;
+  /** Its `Name` tag, which the filter matches too. */
+  readonly tagOf?: (item: Item) => string | undefined;
   /** The item's name in the service. */
   readonly keyOf: (item: Item) => string;
   /** The keys of this list's favourites, unordered. */
@@ -77,9 +79,10 @@ export class NodeList<Item> {
     this.text = text === '' ? undefined : text;
   }
 
-  /** Whether a name matches the filter. */
-  accepts(name: string): boolean {
-    return this.text === undefined || name.toLowerCase().includes(this.text.toLowerCase());
+  /** Whether a name or its tag matches the filter. */
+  accepts(name: string, tag = ''): boolean {
+    const text = this.text?.toLowerCase() ?? '';
+    return [name, tag].some((one) => one.toLowerCase().includes(text));
   }
 
   /** Fetches the first page if needed. */
@@ -120,8 +123,8 @@ export class NodeList<Item> {
    */
   private async loadFiltered(): Promise<VisibleItems<Item>> {
     const { text, whole } = this;
-    const { fetch, nameOf } = this.options;
-    const here = whole.loaded.filter((item) => this.accepts(nameOf(item)));
+    const { fetch, nameOf, tagOf } = this.options;
+    const here = whole.loaded.filter((item) => this.accepts(nameOf(item), tagOf?.(item)));
     if (text === undefined || !whole.hasMore || whole.isStopped) {
       return { items: here, hasMore: whole.hasMore, error: whole.error };
     }
@@ -138,7 +141,7 @@ export class NodeList<Item> {
     items: readonly Item[],
   ): Promise<readonly Item[]> {
     if (!this.whole.hasMore || this.whole.isStopped) return [];
-    const { keyOf, nameOf, fetch, logError } = this.options;
+    const { keyOf, nameOf, tagOf, fetch, logError } = this.options;
     const known = new Set([...this.whole.loaded, ...items].map(keyOf));
     const looked = [...wanted]
       .filter((key) => !known.has(key))
@@ -151,7 +154,9 @@ export class NodeList<Item> {
         await lookup.loadFirst();
         if (lookup.error !== undefined) logError(lookup.error);
         // An exact match sorts first among names with this prefix.
-        return lookup.loaded.filter((item) => keyOf(item) === key && this.accepts(nameOf(item)));
+        return lookup.loaded.filter(
+          (item) => keyOf(item) === key && this.accepts(nameOf(item), tagOf?.(item)),
+        );
       });
     return (await Promise.all(looked)).flat();
   }

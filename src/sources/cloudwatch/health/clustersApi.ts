@@ -36,10 +36,12 @@ export async function openClustersApi(connection: ServiceConnection, options?: C
 
 /** Converts a cluster from the response. Returns nothing if it has no ID. */
 export function clusterFacts(answer: Cluster): ClusterFacts | [] {
-  const { ClusterId, Hsms = [] } = answer;
+  const { ClusterId, Hsms = [], TagList = [] } = answer;
   if (ClusterId === undefined) return [];
+  const nameTag = TagList.find(({ Key }) => Key === 'Name')?.Value?.trim();
   return {
     id: ClusterId,
+    ...(nameTag && { nameTag }),
     state: answer.State,
     stateMessage: answer.StateMessage,
     hsmType: answer.HsmType,

@@ -5,7 +5,12 @@ import { unloggedAmong, unloggedCluster } from '../../tree/resourceState';
 import { sampleConnectionName } from '../../../sources/model/connection';
 import { asHumanError, HumanError } from '../../../sources/humanError';
 import { collectPages, findInPages } from '../../../sources/model/listPage';
-import { type Cluster, clusterFromLogGroup, clusterLabel } from '../../../sources/model/logGroup';
+import {
+  type Cluster,
+  clusterFromLogGroup,
+  clusterLabel,
+  formatNamedCluster,
+} from '../../../sources/model/logGroup';
 import type { CommandContext } from '../context';
 import { createPick, withFocus } from '../../ui/prompts';
 import { withCancellableProgress } from '../../ui/progress';
@@ -84,13 +89,16 @@ export async function pickCluster(
     try {
       for await (const page of sourceOf(connection).clusters(abort.signal)) {
         listed.push(...page.items);
-        items.push(...page.items.map((cluster) => clusterItem(connection, cluster)));
+        items.push(...page.items.map((cluster) => clusterItem(context, connection, cluster)));
         show();
       }
       if (!withUnlogged) return;
       const unlogged = await listClustersWithoutLogs(context, connection, listed, abort.signal);
+      // That reply also has the names of the clusters that are already listed.
+      for (const item of items)
+        if ('cluster' in item.answer) item.label = formatClusterChoice(context, item.answer);
       const note = vscode.l10n.t('{0}, no logs', plainLabel(connection));
-      items.push(...unlogged.map((cluster) => clusterItem(connection, cluster, note)));
+      items.push(...unlogged.map((cluster) => clusterItem(context, connection, cluster, note)));
       show();
     } catch (error) {
       const answer = asHumanError(error);
@@ -127,9 +135,23 @@ export async function pickCluster(
   }
 }
 
-function clusterItem(connection: string, cluster: Cluster, note = plainLabel(connection)): Item {
-  const label = plainLabel(clusterLabel(cluster));
-  return { label, description: note, connection, answer: { connection, cluster } };
+function clusterItem(
+  context: PickContext,
+  connection: string,
+  cluster: Cluster,
+  note = plainLabel(connection),
+): Item {
+  const answer = { connection, cluster };
+  return { label: formatClusterChoice(context, answer), description: note, connection, answer };
+}
+
+/** A cluster in a picker, with its `Name` tag if that has been loaded. */
+export function formatClusterChoice(
+  { sourceOf }: PickContext,
+  { connection, cluster }: ViewedCluster,
+): string {
+  const nameTag = sourceOf(connection).identify?.(cluster).nameTag;
+  return plainLabel(formatNamedCluster({ id: clusterLabel(cluster), nameTag }), Infinity);
 }
 
 /**

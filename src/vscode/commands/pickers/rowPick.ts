@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { plainLabel } from '../../ui/plainLabel';
-import type { ClusterNode, ConnectionNode, StreamNode } from '../../tree/nodes';
+import type { ClusterNode, ConnectionNode, StreamNode, TreeNode } from '../../tree/nodes';
 import { connectionNodeOf, parentNodeOf } from '../../tree/nodes';
 import { collectPages } from '../../../sources/model/listPage';
 import type { CommandContext } from '../context';
@@ -8,12 +8,12 @@ import { withCancellableProgress } from '../../ui/progress';
 import { createClusterRanker } from './activeCluster';
 import {
   chooseCluster,
+  formatClusterChoice,
   listClustersWithoutLogs,
   noConnectionError,
   pickCluster,
 } from './clusterPick';
 import { pickItem } from '../../ui/prompts';
-import { clusterLabel } from '../../../sources/model/logGroup';
 
 /*
  * Pickers for tree commands run from the Command Palette, which passes no row. All return undefined
@@ -121,9 +121,14 @@ export async function pickAmong<One extends Row>(
   if (rows.length === 1) return rows[0];
   return pickOne(context, title, rows, (row) => {
     const parent = parentNodeOf(row);
-    if (parent?.kind === 'cluster') return plainLabel(clusterLabel(parent.cluster));
-    return parent === undefined ? '' : plainText(context.tree.getTreeItem(parent).label);
+    return parent === undefined ? '' : formatRowLabel(context, parent);
   });
+}
+
+function formatRowLabel(context: RowPickContext, row: TreeNode): string {
+  return row.kind === 'cluster'
+    ? formatClusterChoice(context, { connection: row.connection.name, cluster: row.cluster })
+    : plainText(context.tree.getTreeItem(row).label);
 }
 
 /** Makes a tree item's label or description safe for a quick pick. */
@@ -155,7 +160,7 @@ async function pickOne<One extends Row>(
     const item = context.tree.getTreeItem(row);
     const description = describe?.(row, at) ?? plainText(item.description);
     const cluster = row.kind === 'cluster' ? row.cluster : undefined;
-    const label = plainText(cluster ? clusterLabel(cluster) : item.label);
+    const label = formatRowLabel(context, row);
     return { label, description, row, rank: rankOf(connectionNodeOf(row).name, cluster?.logGroup) };
   });
   items.sort((one, other) => one.rank - other.rank);
