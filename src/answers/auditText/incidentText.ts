@@ -72,16 +72,27 @@ export function formatIncidentStep({ sentence, sure }: IncidentStep): string {
   return sure === 'inferred' ? l10n.t('{0} (inferred)', sentence) : sentence;
 }
 
-/** Incidents in full: what was audited, then the story of each, the level of each finding, and its events. */
+/** Incidents in full: what was audited, and then each of them. */
 export function* renderIncidents(
   incidents: readonly Incident[],
   verdict: Verdict,
   set: LogSet,
   style: TextStyle,
 ): Steps<string> {
+  const blocks = yield* renderIncidentBlocks(incidents, verdict, set, style);
+  return joinBlocks([renderAuditHeader(verdict, style), ...blocks]);
+}
+
+/** Three blocks of lines for each incident: its title and story, the level of each finding, and its events. */
+export function* renderIncidentBlocks(
+  incidents: readonly Incident[],
+  verdict: Verdict,
+  set: LogSet,
+  style: TextStyle,
+): Steps<readonly (readonly string[])[]> {
   const stories = yield* buildIncidentHistories(set, incidents, storyClock(style.isLocal));
   const none = l10n.t('No event in the audit logs belongs to this incident.');
-  const blocks = incidents.flatMap((incident, at) => {
+  return incidents.flatMap((incident, at) => {
     const { level, findings } = incident;
     const rows = findings.map((one) => [formatLevel(one.level), one.rule.id, levelReason(one)]);
     const why = l10n.t('Why it is {0}', formatLevel(level));
@@ -92,7 +103,6 @@ export function* renderIncidents(
       [style.styled('bold', l10n.t('Events')), events.join('\n').trimEnd() || none],
     ];
   });
-  return joinBlocks([renderAuditHeader(verdict, style), ...blocks]);
 }
 
 function levelReason({ rule, level, isOngoing, plain }: DescribedFinding): string {

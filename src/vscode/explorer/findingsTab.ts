@@ -1,6 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { renderIncidents } from '../../answers/auditText/incidentText';
-import { plainStyle } from '../../answers/auditText/textStyle';
+import { renderTicketText } from '../../answers/auditText/ticketText';
 import { rulesFaultNote } from '../../answers/explorerModel/findings/findingNotes';
 import {
   FindingsModel,
@@ -97,7 +96,6 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     executeCommand('cloudhsm.addException', subject).then(undefined, logError);
   }
 
-  /** Copies what `audit --incident` prints, below the warnings that it would write to standard error. */
   private *copyText(id: string): Steps<void> {
     const { model, document, host, copy, showToast } = this.context;
     const { logSet, facts } = model;
@@ -111,8 +109,8 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     const { fault } = host.rules;
     const notes = [...(fault ? [rulesFaultNote(fault)] : []), ...(safety?.notes ?? [])];
     const warnings = listWarnings(notes, loading, model.parse(''));
-    const text = yield* renderIncidents([incident], verdict, logSet, plainStyle);
-    copy([...warnings, text].join('\n'));
+    const cluster = document.source.identify?.();
+    copy(yield* renderTicketText(incident, { verdict, set: logSet, cluster, warnings }));
   }
 
   /** Reads the findings at once, because a live tab's next replay consumes their record. */

@@ -25,7 +25,7 @@ export async function renderTableText(
   return [...warnings, text].join('\n');
 }
 
-/** The lines that precede a text which leaves the tab: the warnings among `notes`, and what was not read. */
+/** The lines that go with a text which leaves the tab: the warnings among `notes`, and what was not read. */
 export function listWarnings(
   notes: readonly PageNote[],
   { loader, error }: TabLoading,

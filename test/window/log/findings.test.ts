@@ -73,7 +73,7 @@ describe('the Findings view in the window', () => {
     await picker.getByText('What did the review find?').waitFor();
   });
 
-  it('copies an incident as `audit --incident` prints it, below what could not be read', async () => {
+  it('copies an incident as `audit --incident` prints it, followed by its caveats and what could not be read', async () => {
     const files = sampleFiles();
     const cut = gzipSync(Object.values(files).join('')).subarray(0, 40);
     await writeFile(path.join(window().folder ?? '', 'exported', 'more.log.gz'), cut);
@@ -84,14 +84,12 @@ describe('the Findings view in the window', () => {
     await stolen.getByRole('button', { name: 'Copy as text' }).click();
     const read = () => window().page.evaluate<string>('navigator.clipboard.readText()');
     await until('the incident is copied', async () => (await read()).includes('Incident:'));
-    const [warning, title, ...lines] = (await read()).split('\n');
+    const [incident = '', caveats = ''] = (await read()).split('\nWhat was audited\n');
     const id = (await stolen.getAttribute('data-key')) ?? '';
     const all = { ...files, 'exported/more.log.gz': cut };
     const { stdout } = await runCommand(['audit', '--incident', id, ...Object.keys(all)], all);
-    const [period = '', ...printed] = stdout.split('\n');
-    assert.match(warning ?? '', /^! more\.log\.gz: /);
-    assert.equal(title, `${period} UTC · cluster-sampledemo2`);
-    assert.deepEqual(lines, printed);
-    assert.match(lines.join('\n'), /beginning of the log has expired[^]*\(inferred\)/);
+    const printed = stdout.slice(stdout.indexOf('\n\n') + 2);
+    assert.equal(incident, printed.replace('\n', '\nCluster: cluster-sampledemo2\n'));
+    assert.match(caveats, /^From [^]*beginning of the log has expired[^]*\n! more\.log\.gz: .*\n$/);
   });
 });
