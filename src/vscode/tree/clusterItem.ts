@@ -36,7 +36,7 @@ export function clusterItem(
   const usualColour = isGone ? 'disabledForeground' : undefined;
   const colour = isWarning ? 'problemsWarningIcon.foreground' : usualColour;
   item.iconPath = themeIcon('server-environment', colour);
-  const short = descriptionParts(node, facts);
+  const short = listClusterDetails(node, facts?.nameTag);
   if (short.length > 0) item.description = short.join(' · ');
   item.tooltip = tooltip(node, facts, nowMs).join('\n');
   item.accessibilityInformation = { label: [printable(cluster.name), ...short].join(', ') };
@@ -88,8 +88,9 @@ export function hsmTooltipLines({
 }
 
 /** The parts of the row's description, most important first. */
-function descriptionParts(node: ClusterNode, facts: ClusterFacts | undefined): readonly string[] {
+export function listClusterDetails(node: ClusterNode, nameTag?: string): readonly string[] {
   const { cluster, hasLogGroup } = node;
+  const facts = node.connection.facts.of(cluster);
   const parts: string[] = [];
   const account = accountOf(cluster.arn ?? '');
   if (node.connection.aws?.linkedAccounts === true && account !== undefined) parts.push(account);
@@ -97,7 +98,7 @@ function descriptionParts(node: ClusterNode, facts: ClusterFacts | undefined): r
   if (clusterState(node) === 'unlisted') parts.push(vscode.l10n.t('copy or deleted'));
   // An active cluster is the usual case, and the side bar is narrow.
   if (facts?.state !== undefined && facts.state !== 'ACTIVE') parts.push(printable(facts.state));
-  if (facts?.nameTag !== undefined) parts.push(printable(facts.nameTag, shownTagLength));
+  if (nameTag !== undefined) parts.push(printable(nameTag, shownTagLength));
   if (cluster.retentionDays !== undefined) parts.push(expiry(cluster.retentionDays));
   if (facts !== undefined) parts.push(hsmCount(facts.hsms.length));
   if (cluster.storedBytes !== undefined) parts.push(formatBytes(cluster.storedBytes));

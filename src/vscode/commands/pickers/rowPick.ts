@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { plainLabel } from '../../ui/plainLabel';
 import type { ClusterNode, ConnectionNode, StreamNode, TreeNode } from '../../tree/nodes';
 import { connectionNodeOf, parentNodeOf } from '../../tree/nodes';
+import { listClusterDetails } from '../../tree/clusterItem';
 import { collectPages } from '../../../sources/model/listPage';
 import type { CommandContext } from '../context';
 import { withCancellableProgress } from '../../ui/progress';
@@ -157,8 +158,12 @@ async function pickOne<One extends Row>(
 ): Promise<One | undefined> {
   const rankOf = await createClusterRanker(context);
   const items = rows.map((row, at) => {
-    const item = context.tree.getTreeItem(row);
-    const description = describe?.(row, at) ?? plainText(item.description);
+    // A cluster's label already has its name.
+    const details =
+      row.kind === 'cluster'
+        ? listClusterDetails(row).join(' · ')
+        : context.tree.getTreeItem(row).description;
+    const description = describe?.(row, at) ?? plainText(details);
     const cluster = row.kind === 'cluster' ? row.cluster : undefined;
     const label = formatRowLabel(context, row);
     return { label, description, row, rank: rankOf(connectionNodeOf(row).name, cluster?.logGroup) };
