@@ -1,9 +1,8 @@
-import { accessSync, constants, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { devNull } from 'node:os';
-import { dirname } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { copyRange } from '../../sources/files/writing/overwriteFile';
-import { replaceFile, writeError } from '../../sources/files/writing/replaceFile';
+import { assertReplaceable, replaceFile } from '../../sources/files/writing/replaceFile';
 import { ScratchFile } from '../../sources/files/scratchFile';
 import { HumanError } from '../../sources/humanError';
 import { type CliCommand, type CommandArgs, exitCodes } from '../command';
@@ -78,9 +77,5 @@ function assertWritable(file: string, io: Io): void {
   const target = io.identify?.(file) && statSync(file);
   if (target === undefined ? /[/\\]$/.test(file) : target.isDirectory() || target.isBlockDevice())
     throw new HumanError(l10n.t('it is a folder or a disk. Give --output the name of a file.'));
-  try {
-    accessSync(target === undefined ? dirname(file) : file, constants.W_OK);
-  } catch (error) {
-    throw writeError(error);
-  }
+  assertReplaceable(file);
 }

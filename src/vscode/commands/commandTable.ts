@@ -16,6 +16,7 @@ import { showLog } from './errorReporting';
 import { fetchGap, openNewerEvents, openOlderEvents, openStream, reloadStream } from './streams';
 import * as tree from './tree';
 import * as explorer from './views/explore';
+import { downloadStream } from './export/downloadStream';
 import { exportEvents } from './export/exportEvents';
 import { exportResult } from './export/exportResult';
 import { exportEvidence } from './export/exportEvidence';
@@ -52,6 +53,7 @@ export const commandHandlers: Readonly<Record<HandlerId, CommandFactory>> = {
   'cloudhsm.copyEventAsMarkdown': copyEvent.copyEventAsMarkdown,
   'cloudhsm.copyName': tree.copyName,
   'cloudhsm.copyShapes': copyShapes,
+  'cloudhsm.downloadStream': downloadStream,
   'cloudhsm.editConnections': connections.editConnections,
   'cloudhsm.estimateQuery': queries.estimateQuery,
   'cloudhsm.explore': explorer.explore,

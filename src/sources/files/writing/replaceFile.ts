@@ -1,6 +1,6 @@
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../humanError';
@@ -59,6 +59,15 @@ export async function replaceFile(
   }
 }
 
+/** @throws HumanError if the file cannot be written. Call it before long work on the content. */
+export function assertReplaceable(file: string): void {
+  try {
+    fs.accessSync(fs.existsSync(file) ? file : dirname(file), fs.constants.W_OK);
+  } catch (error) {
+    throw writeError(error);
+  }
+}
+
 /** Whether Linux lists a file as a mount point, which `renameFile` would retry for seconds. */
 function isMounted(path: string): boolean {
   try {
@@ -70,7 +79,7 @@ function isMounted(path: string): boolean {
 }
 
 /** Turns an error of the system into a `HumanError`, and returns any other as it is. */
-export function writeError(error: unknown): unknown {
+function writeError(error: unknown): unknown {
   const { code = '', syscall } = error as NodeJS.ErrnoException;
   const sentence =
     'it cannot be written ({0}). Check its folder, its permissions and the free disk space.';

@@ -2,6 +2,7 @@ import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import { safeFileName } from '../../../log/text/printable';
 import { withoutLinks } from '../../../log/text/withoutLinks';
+import { baseName } from '../../addresses/tabName';
 import { isStoredFile, findUnusedFile } from '../../files/atomicFiles';
 import { originsOf } from '../record/logOrigins';
 import { withFocus } from '../../ui/prompts';
@@ -29,6 +30,17 @@ export async function askForTarget(
   const defaultUri = await findUnusedFile(vscode.Uri.joinPath(folder, safeFileName(name)));
   return withFocus(() =>
     vscode.window.showSaveDialog({ title, defaultUri, ...(filters && { filters }) }),
+  );
+}
+
+/** Says how many events were written, with a button that opens them. */
+export function offerToOpenEvents(target: vscode.Uri, count: number): Promise<void> {
+  const name = baseName(target);
+  return offerToOpen(
+    target,
+    count === 1
+      ? vscode.l10n.t('1 event is in {0}.', name)
+      : vscode.l10n.t('{0} events are in {1}.', count.toLocaleString(vscode.env.language), name),
   );
 }
 

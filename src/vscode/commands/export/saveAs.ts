@@ -22,7 +22,7 @@ export const saveAs: CommandFactory = (context) => async (uri: vscode.Uri) => {
     target,
     context.streams.get(uri)?.hasOlder === true
       ? vscode.l10n.t(
-          '{0} has only the loaded events. Export the whole stream from the explorer.',
+          '{0} has only the loaded events. For all events, right-click the stream in the sidebar and choose Download Stream.',
           name,
         )
       : vscode.l10n.t('A copy is in {0}.', name),

@@ -1,0 +1,66 @@
+import { basename } from 'node:path';
+import * as l10n from '@vscode/l10n';
+import { printable } from '../../log/text/printable';
+import { ScratchFile } from '../files/scratchFile';
+import { copyRange } from '../files/writing/overwriteFile';
+import { assertReplaceable, replaceFile } from '../files/writing/replaceFile';
+import { HumanError } from '../humanError';
+import type { KnownStream } from '../model/logGroup';
+import { joinMessages } from '../model/storedEvents';
+import { allTime } from '../model/timeRange';
+import { OrderedFetch, type RangeRequest } from './orderedFetch';
+
+type DownloadRequest = Omit<RangeRequest, 'streams' | 'range' | 'last'>;
+
+/**
+ * Writes a whole stream to a file as raw text, oldest first. The text waits on disk until it is complete.
+ * @returns the number of events
+ * @throws HumanError if the stream is empty or cannot be read or written in full, or the signal's reason
+ */
+export async function downloadToFile(
+  stream: KnownStream,
+  file: string,
+  request: DownloadRequest,
+): Promise<number> {
+  // Not the lock file of `replaceFile`, which counts as abandoned while AWS is slow.
+  const text = new ScratchFile();
+  try {
+    assertReplaceable(file);
+    const count = await fetchInto(text, stream, request);
+    await replaceFile(file, (temporary) => copyRange(text.bytes, temporary, 0, text.size));
+    return count;
+  } catch (error) {
+    if (!(error instanceof HumanError)) throw error;
+    const message = l10n.t('{0} was not saved: {1}', printable(basename(file)), error.message);
+    throw new HumanError(message, error.remedy, error);
+  } finally {
+    text.close();
+  }
+}
+
+async function fetchInto(
+  text: ScratchFile,
+  stream: KnownStream,
+  request: DownloadRequest,
+): Promise<number> {
+  const fetched = new OrderedFetch({ ...request, streams: [stream], range: allTime });
+  let count = 0;
+  for await (const batch of fetched.events()) {
+    if (request.signal.aborted || fetched.unread.length > 0) break;
+    text.append(Buffer.from(joinMessages(batch.map(({ event }) => event))));
+    count += batch.length;
+  }
+  request.signal.throwIfAborted();
+  const [unread] = fetched.unread;
+  if (unread !== undefined) {
+    const { reason } = unread;
+    const message = l10n.t('the stream could not be read in full. {0}', reason?.message ?? '');
+    throw new HumanError(message, reason?.remedy ?? 'retry', reason);
+  }
+  if (count > 0) return count;
+  throw new HumanError(
+    l10n.t(
+      'the stream has no events. They may have expired: check the retention of its log group.',
+    ),
+  );
+}
