@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { byTime } from '../../cluster/series';
 import type { Incident } from '../../cluster/findings/wording/incident';
 import {
@@ -54,7 +55,7 @@ export function* buildEventHistory(
     period,
   }: { rules: RuleSet; format: TimeFormatter; period: UsecsRange | undefined },
 ): Steps<EventHistory> {
-  const facts = yield* buildFacts(set, format);
+  const facts = { ...(yield* buildEventFacts(set, yield* set.record())), format };
   const { logs, events, record } = facts;
   const verdict = yield* auditLogs(set, rules);
   const { incidents } = yield* locateIncidents(verdict, facts);
@@ -87,7 +88,7 @@ export function* buildIncidentHistories(
   incidents: readonly Incident[],
   format: TimeFormatter,
 ): Steps<readonly EventHistory[]> {
-  const facts = yield* buildFacts(set, format);
+  const facts = { ...(yield* buildEventFacts(set, yield* set.record())), format };
   const histories: EventHistory[] = [];
   for (const incident of incidents) {
     const found = new EventSet(0, facts.events.length);
@@ -98,8 +99,13 @@ export function* buildIncidentHistories(
   return histories;
 }
 
-function* buildFacts(set: LogSet, format: TimeFormatter) {
-  const record = yield* set.record();
+/** The merged events with their senders, and what else their sentences need. */
+export interface EventFacts extends Pick<TableContext, 'logs' | 'names' | 'locked'> {
+  readonly events: EventColumns;
+  readonly record: ClusterRecord;
+}
+
+export function* buildEventFacts(set: LogSet, record: ClusterRecord): Steps<EventFacts> {
   // The record has an empty table for a log without times.
   const logs = set.logs
     .map(toExploredLog)
@@ -108,13 +114,11 @@ function* buildFacts(set: LogSet, format: TimeFormatter) {
   yield* events.read(logs);
   const actions = new EventActions(events);
   yield* actions.annotate(record);
-  return { logs, events, record, names: record.names, format, locked: actions.lockouts.locked };
+  return { logs, events, record, names: record.names, locked: actions.lockouts.locked };
 }
 
 function* buildLines(
-  facts: Pick<TableContext, 'logs' | 'record' | 'names' | 'format' | 'locked'> & {
-    events: EventColumns;
-  },
+  facts: EventFacts & Pick<TableContext, 'format'>,
   found: EventSet,
   incidentMarks: IncidentMarks,
 ): Steps<readonly HistoryLine[]> {

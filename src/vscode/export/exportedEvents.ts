@@ -16,12 +16,22 @@ import { parseStreamUri } from '../addresses/streamAddress';
 import type * as vscode from 'vscode';
 import { LogSet } from '../../answers/logSet/logSet';
 import { clusterFromLogGroup } from '../../sources/model/logGroup';
+import {
+  formatSpreadsheetClient,
+  spreadsheetHeader,
+  SpreadsheetTable,
+} from '../../answers/explorerModel/spreadsheetTable';
+import type { ListedHsm } from '../../log/client/links/hsmAddress';
+import type { Steps } from '../../log/collections/slices';
 
 /** `ndjson-who` is version 2 of JSON lines, which adds who sent each command. */
-export type ExportFormat = 'raw' | 'ndjson' | 'ndjson-who' | 'csv';
+type LogFormat = 'raw' | 'ndjson' | 'ndjson-who' | 'csv';
+
+/** A `table` is for people, and cannot be read as a log. */
+export type ExportFormat = LogFormat | 'table';
 
 export function includesSenders(format: ExportFormat): boolean {
-  return format === 'csv' || format === 'ndjson-who';
+  return format === 'csv' || format === 'ndjson-who' || format === 'table';
 }
 
 /** An audit event, or a row of a client log. */
@@ -30,6 +40,8 @@ export type ExportedRow = LogRow | ExportedClientRow;
 interface ExportedClientRow {
   readonly client: ClientRows;
   readonly row: number;
+  /** The log's name in the explorer. */
+  readonly name: string;
   readonly file: string;
 }
 
@@ -39,6 +51,8 @@ export interface EventList<Row = LogRow> {
   readonly sources: readonly vscode.Uri[];
   readonly logs: readonly NamedLog[];
   readonly events: readonly Row[];
+  /** Client lines name these by their addresses. */
+  readonly hsms?: readonly ListedHsm[] | undefined;
 }
 
 /** Events per step: about a millisecond of work. */
@@ -54,13 +68,13 @@ export function* exportSteps(
   format: ExportFormat,
   progress: (part: number) => void,
 ): Generator<undefined, Uint8Array, undefined> {
-  const { events, logs } = list;
-  const who = includesSenders(format) ? yield* new LogSet(logs).senderLookup() : undefined;
+  const { events } = list;
+  const writer = yield* createWriter(list, format);
   const encoder = new TextEncoder();
-  const pieces = format === 'csv' ? [encoder.encode(csvByteOrderMark + csvHeader(true))] : [];
+  const pieces = [encoder.encode(writer.header)];
   for (let from = 0; from < events.length; from += eventsPerStep) {
     const piece = events.slice(from, from + eventsPerStep);
-    const text = piece.map((event) => formatRow(list, event, format, who)).join('');
+    const text = piece.map(writer.formatRow).join('');
     pieces.push(encoder.encode(text));
     progress((from + piece.length) / events.length);
     yield;
@@ -68,10 +82,34 @@ export function* exportSteps(
   return concatBytes(pieces);
 }
 
+interface RowWriter {
+  readonly header: string;
+  readonly formatRow: (row: ExportedRow) => string;
+}
+
+function* createWriter(list: EventList<ExportedRow>, format: ExportFormat): Steps<RowWriter> {
+  const set = new LogSet(list.logs);
+  if (format === 'table') {
+    const table = yield* SpreadsheetTable.build(set);
+    return {
+      header: csvByteOrderMark + spreadsheetHeader,
+      formatRow: (one) =>
+        'client' in one
+          ? formatSpreadsheetClient(one.client, one.row, one.name, list.hsms)
+          : table.formatEvent(one),
+    };
+  }
+  const who = includesSenders(format) ? yield* set.senderLookup() : undefined;
+  return {
+    header: format === 'csv' ? csvByteOrderMark + csvHeader(true) : '',
+    formatRow: (one) => formatRow(list, one, format, who),
+  };
+}
+
 function formatRow(
   list: EventList<ExportedRow>,
   event: ExportedRow,
-  format: ExportFormat,
+  format: LogFormat,
   who: SenderLookup | undefined,
 ): string {
   if ('client' in event) return formatClientRow(event, format);
@@ -93,7 +131,7 @@ function formatRow(
 }
 
 /** Passwords are masked in every format. */
-function formatClientRow({ client, row, file }: ExportedClientRow, format: ExportFormat): string {
+function formatClientRow({ client, row, file }: ExportedClientRow, format: LogFormat): string {
   if (format === 'raw') return `${client.text(row)}\n`;
   const own = client.line(row);
   const line = withRemedy(own, findRemedyFromCause(own, client, row));

@@ -40,14 +40,12 @@ export function buildClientLine(
   const { log, row, name } = rows.at(position);
   const line = log.line(row);
   const time = log.times[row] ?? NaN;
-  // The message of a tool's line lacks the call, the node and the code.
-  const isTool = !['record', 'answer', 'other'].includes(line.kind);
   const samples = findErrorRows(log, row).flatMap((one) => log.samples[log.kinds[one] ?? 0] ?? []);
   const { length } = samples;
   const counted =
     repeated ?? (length > 1 ? { times: l10n.t('{0} lines', length), content: '' } : undefined);
   const message = length > 1 ? line.message.replace(exceptionPrefix, '') : line.message;
-  const what = formatMessage(line, isTool ? log.text(row) : message);
+  const what = describeClientMessage({ ...line, message }, log.text(row));
   const who = printable(name.replace(/(?<=^|[\\/])cloudhsm[-_]/, ''), 128);
   return {
     kind: 'event',
@@ -80,7 +78,9 @@ export function formatErrorLines(clientRow: ClientRow | undefined): readonly str
 }
 
 /** The message as printed, with its key as a link, and the names of codes that it only gives as numbers. */
-function formatMessage(line: ClientLine, message: string): RichText {
+export function describeClientMessage(line: ClientLine, wholeText: string, limit = 1000): RichText {
+  // The message of a tool's line lacks the call, the node and the code.
+  const message = ['record', 'answer', 'other'].includes(line.kind) ? line.message : wholeText;
   const { key, codes } = line;
   const isDaemon = line.kind === 'record' && line.thread === undefined;
   const prefix = isDaemon ? line.function : line.messageCode;
@@ -89,7 +89,7 @@ function formatMessage(line: ClientLine, message: string): RichText {
     name === undefined || message.includes(name) ? [] : ` · ${name}`,
   );
   const look = clientOutcome(line) === 'failure' && ({ look: 'failed' } as const);
-  const text = printable(message.trim(), 1000);
+  const text = printable(message.trim(), limit);
   const pieces = key === undefined ? [text] : text.split(new RegExp(`\\b(${key})\\b`));
   const parts: RichTextPart[] = [
     { text: printable(before), look: 'quiet' },

@@ -26,6 +26,7 @@ export interface FoundClientRows {
 
 export interface VisibleClientRows extends Pick<FoundClientRows, 'found'> {
   readonly rows: ClientTimeline;
+  readonly hsms?: ExploredClients['hsms'];
   readonly count: number;
 }
 

@@ -10,12 +10,12 @@ import {
   type ExportFormat,
 } from '../../export/exportedEvents';
 import { hostSlicing, inSlices, type Steps } from '../../../log/collections/slices';
-import { baseName, bareName } from '../../addresses/tabName';
+import { bareName } from '../../addresses/tabName';
 import { writeFileAtomically } from '../../files/atomicFiles';
 import type { VisibleClientRows } from '../../../answers/explorerModel/client/clientSelection';
 import type { CommandFactory } from '../context';
 import { askForExportChoice, waitForEvents } from './chosenEvents';
-import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';
+import { askForTarget, proposeFolder, offerToOpenEvents } from './exportTarget';
 import { withCancellableProgress } from '../../ui/progress';
 import { pickItem } from '../../ui/prompts';
 
@@ -39,7 +39,7 @@ export const exportEvents: CommandFactory = (context) => async () => {
   // The tab of a stream reads its whole cluster, but has the stream's name.
   const named = tab?.document.address.kind === 'cluster' ? tab.document.uri : source;
   const stem = `${named ? bareName(named) : 'events'}${second ? '-merged' : ''}`;
-  const file = `${stem}-events${format.description}`;
+  const file = `${stem}-${format.format === 'table' ? 'table' : 'events'}${format.description}`;
   const target = await askForTarget(vscode.l10n.t('Export events'), proposeFolder(source), file);
   if (target === undefined) return;
   await withCancellableProgress(
@@ -50,15 +50,7 @@ export const exportEvents: CommandFactory = (context) => async () => {
       await writeFileAtomically(target, bytes);
     },
   );
-  const { length } = list.events;
-  const count = length.toLocaleString(vscode.env.language);
-  const name = baseName(target);
-  await offerToOpen(
-    target,
-    length === 1
-      ? vscode.l10n.t('1 event is in {0}.', name)
-      : vscode.l10n.t('{0} events are in {1}.', count, name),
-  );
+  await offerToOpenEvents(target, list.events.length);
 };
 
 /** Merges client rows into the events by time. */
@@ -67,7 +59,7 @@ function* mergeClientRows(
   clients: VisibleClientRows | undefined,
 ): Steps<EventList<ExportedRow>> {
   if (clients === undefined) return list;
-  const { rows, found } = clients;
+  const { rows, found, hsms } = clients;
   const files = rows.logs.map(({ origin, name }) =>
     origin === undefined ? name : exportFileName(vscode.Uri.parse(origin)),
   );
@@ -84,11 +76,11 @@ function* mergeClientRows(
           break;
         merged.push(event);
       }
-      const { log, index, row } = rows.at(clientIndex);
-      merged.push({ client: log, row, file: files[index] ?? '' });
+      const { log, index, row, name } = rows.at(clientIndex);
+      merged.push({ client: log, row, name, file: files[index] ?? '' });
     }
   });
-  return { ...list, events: merged.concat(list.events.slice(next)) };
+  return { ...list, hsms, events: merged.concat(list.events.slice(next)) };
 }
 
 /** Asks for confirmation if events are known to be missing, since the file cannot record that. */
@@ -120,8 +112,14 @@ async function askForFormat(): Promise<Format | undefined> {
     {
       label: vscode.l10n.t('CSV'),
       description: '.csv',
-      detail: vscode.l10n.t('For spreadsheets; nothing in it runs as a formula'),
+      detail: vscode.l10n.t('Every field in a column of its own; nothing in it runs as a formula'),
       format: 'csv',
+    },
+    {
+      label: vscode.l10n.t('Table for a spreadsheet'),
+      description: '.csv',
+      detail: vscode.l10n.t('When, who and what happened, in the words of the explorer'),
+      format: 'table',
     },
     {
       label: vscode.l10n.t('Raw text'),
