@@ -3,8 +3,11 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import * as path from 'node:path';
 import { projectRoot } from './projectPaths';
 
-/** The start of a frame, then its file, line and column. */
-const frame = /^(\s*at (?:.*? \(|async )?)(.+\.js):(\d+):(\d+)/gm;
+/**
+ * The start of a frame, then its file, line and column. A path can hold parentheses too, so one
+ * opens the place only if the line ends with another.
+ */
+const frame = /^(\s*at (?:.*? \((?=.*\)$)|async )?)(.+\.js):(\d+):(\d+)/gm;
 /** webpack names sources from the project's root; the compiler, from the compiled file. */
 const webpackPrefix = /^webpack:\/\/[^/]*\//;
 

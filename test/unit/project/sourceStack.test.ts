@@ -22,14 +22,15 @@ describe('the stack trace of a test in VS Code', () => {
     );
   });
 
-  it('points at the source of bundled code', async () => {
+  it('points at the source of bundled code, even if its path has parentheses', async () => {
     const folder = await temporaryFolder('cloudhsm-bundle');
     try {
-      const bundle = path.join(folder.path, 'a.js');
+      const bundle = path.join(folder.path, 'a (1).js');
       const map = { version: 3, sources: ['webpack://name/./src/a.ts'], mappings: 'AAIE' };
       writeFileSync(`${bundle}.map`, JSON.stringify(map));
       const source = path.join(projectRoot, 'src/a.ts');
       assert.equal(sourceStack(`  at t (${bundle}:1:9)`), `  at t (${source}:5:3)`);
+      assert.equal(sourceStack(`  at async ${bundle}:1:9`), `  at async ${source}:5:3`);
     } finally {
       await folder.remove();
     }
