@@ -35,7 +35,7 @@ const licensePlugin = () =>
 
 /** @returns {import('webpack').Configuration} what all bundles have in common */
 const common = (mode, cached) => ({
-  // Only for reruns of tests: what is released is built from nothing.
+  // Only for `npm start` and reruns of tests: what is released is built from nothing.
   ...(cached && { cache: { type: 'filesystem', buildDependencies: { config: [__filename] } } }),
   devtool: mode === 'production' ? false : 'source-map',
   // What loads on first use is a chunk, named by the `webpackChunkName` comment of its import().

@@ -88,7 +88,7 @@ if (options.help) {
 }
 setup();
 console.log('Building the extension …');
-run(['scripts/build.mjs', '--development']);
+run(['scripts/build.mjs', '--development', '--cached']);
 run(['scripts/compile.mjs', '--noCheck']);
 const child = spawn(
   process.execPath,
