@@ -172,7 +172,7 @@ export const parts = [
   {
     name: 'release-install',
     group: 'release',
-    what: 'cloudhsm-logs runs, installed from git, a packed package and the .vsix',
+    what: 'cloudhsm-logs installs from git, a package and the .vsix, and VS Code with npm 12',
     run: [...mocha, '--timeout', '0', 'out/test/install/*.test.js'],
     after: ['types'],
     needs: ['package', 'release-vscode'],

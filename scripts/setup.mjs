@@ -37,7 +37,8 @@ function install() {
   const reason = reasonToInstall();
   if (!reason) return;
   console.log(`Setup: installing the dependencies with npm ci, because ${reason}.`);
-  const npm = npmCommand(['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error']);
+  const quiet = ['--no-audit', '--no-fund', '--loglevel=error'];
+  const npm = npmCommand(['ci', '--include=dev', '--ignore-scripts', ...quiet]);
   const { status, error } = spawnSync(npm.command, npm.args, {
     cwd: root,
     stdio: 'inherit',
@@ -45,7 +46,7 @@ function install() {
   });
   if (status !== 0) {
     fail(
-      `The dependencies could not be installed (npm ci: ${error?.message ?? `exit code ${status}`}). Its own words are above; check the network and run this again.`,
+      `The dependencies could not be installed (npm ci: ${error?.message ?? `exit code ${status}`}). Check that "npm ping" reaches your registry and that the disk has room, then run this again.`,
     );
   }
 }

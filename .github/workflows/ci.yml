@@ -21,6 +21,9 @@ jobs:
         include:
           - os: ubuntu-latest
             node: 20 # the oldest that package.json allows
+          - os: ubuntu-latest
+            node: current
+            npm: latest
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     steps:
@@ -31,6 +34,9 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
+      - name: Update npm
+        if: matrix.npm
+        run: npm install --global npm@${{ matrix.npm }}
       # Without a screenshot to take, it would wait until its window is closed. The quotes keep
       # PowerShell from dropping the dashes.
       - run: npm start '--' --screenshot start.png

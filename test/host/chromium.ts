@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { cp, mkdir, writeFile } from 'node:fs/promises';
+import { cp, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { promisify } from 'node:util';
 import { installOnce } from './installOnce';
-import { npmInstall } from './npmInstall';
+import { unpackPackage } from './npmInstall';
 import { projectRoot, vscodeTestRoot } from './projectPaths';
 
 /** A Chromium and the environment that it needs. */
@@ -65,7 +65,7 @@ function systemChromium(): string | undefined {
 
 async function bundledChromium(): Promise<Chromium> {
   const folder = path.join(vscodeTestRoot, 'chromium-147');
-  await installOnce(folder, async (temporary) => {
+  await installOnce('Chromium', folder, async (temporary) => {
     console.log('Unpacking the Chromium that @sparticuz/chromium brings …');
     await promisify(execFile)(process.execPath, [path.join(__dirname, 'unpackChromium.js')], {
       cwd: projectRoot,
@@ -91,13 +91,11 @@ async function bundledChromium(): Promise<Chromium> {
  */
 async function addFonts(temporary: string): Promise<void> {
   const scratch = path.join(temporary, 'font-package');
-  await mkdir(scratch);
-  await npmInstall(scratch, [monospaceFont]);
-  await cp(
-    path.join(scratch, 'node_modules', 'dejavu-fonts-ttf', 'ttf'),
-    path.join(temporary, 'fonts', 'fonts', 'DejaVu'),
-    { recursive: true, filter: (source) => !source.endsWith('.ttf') || source.includes('Mono') },
-  );
+  await unpackPackage(monospaceFont, scratch);
+  await cp(path.join(scratch, 'ttf'), path.join(temporary, 'fonts', 'fonts', 'DejaVu'), {
+    recursive: true,
+    filter: (source) => !source.endsWith('.ttf') || source.includes('Mono'),
+  });
   const prefer = (generic: string, family: string): string =>
     `<alias binding="same"><family>${generic}</family><prefer><family>${family}</family></prefer></alias>`;
   await writeFile(

@@ -5,13 +5,18 @@ import * as path from 'node:path';
 const partSuffix = '.part-';
 /** No install takes this long, so anything older was left by a killed process. */
 const abandonedMs = 60 * 60_000;
+const remedy =
+  'Check that "npm ping" reaches your registry and that the disk has room, then run this again.';
 
 /**
  * Creates a folder atomically: fills a temporary sibling, then renames it.
+ * @param what its contents, to begin a sentence
  * @param folder absolute; untouched if it exists
  * @param fill receives the temporary folder
+ * @throws Error with the cause, and below it what failed and what to try
  */
 export async function installOnce(
+  what: string,
   folder: string,
   fill: (temporary: string) => Promise<void>,
 ): Promise<void> {
@@ -26,7 +31,9 @@ export async function installOnce(
     await rename(temporary, folder);
   } catch (error) {
     // If another process won the race, use its folder.
-    if (!existsSync(folder)) throw error;
+    if (existsSync(folder)) return;
+    const output = error instanceof Error ? error.message : String(error);
+    throw new Error(`${output}\n\n${what} could not be installed. ${remedy}`, { cause: error });
   } finally {
     process.off('exit', removeNow);
     await rm(temporary, { recursive: true, force: true });

@@ -1,55 +1,73 @@
-import { spawn } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+// Installs what package-lock.json does not hold. Nothing here resolves a range of versions for a
+// dependency, so someone else's new release cannot change what is installed.
+import { execFile, spawn } from 'node:child_process';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
+import { promisify } from 'node:util';
 import { needsShell, quoteForShell } from './windowsShell';
 
+/** An npm, and the Node.js that runs it. */
+export interface Npm {
+  readonly node: string;
+  /** Its JavaScript entry point, which needs no shell. */
+  readonly main: string;
+}
+
+const quiet = ['--no-audit', '--no-fund', '--loglevel=error', '--engine-strict=false'];
+
 /**
- * Installs npm packages into a separate folder, without running their scripts.
- * @param specs `name@version`
- * @throws Error with npm's output on failure
+ * Unpacks one package from the registry, without its dependencies or scripts.
+ * @param spec `name@version`
+ * @param folder must be empty or missing
  */
-export async function npmInstall(folder: string, specs: readonly string[]): Promise<void> {
-  await writeFile(path.join(folder, 'package.json'), '{ "private": true }\n');
-  await runNpmInstall(folder, specs);
+export async function unpackPackage(spec: string, folder: string, npm?: Npm): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  await runNpm(folder, ['pack', spec, '--pack-destination', folder, ...quiet], npm);
+  const [tarball = ''] = await readdir(folder);
+  await promisify(execFile)('tar', ['-xzf', tarball, '--strip-components=1'], { cwd: folder });
+  await rm(path.join(folder, tarball));
 }
 
-/** Installs a folder's production dependencies from its package.json and lockfile. */
-export async function npmInstallListed(folder: string): Promise<void> {
-  await runNpmInstall(folder, ['--omit=dev']);
-}
-
-async function runNpmInstall(folder: string, extra: readonly string[]): Promise<void> {
-  const quiet = ['--no-audit', '--no-fund', '--loglevel=error', '--engine-strict=false'];
-  await runNpm(folder, ['install', '--prefix', folder, '--ignore-scripts', ...quiet, ...extra]);
+/** Installs exactly the production dependencies in a folder's npm-shrinkwrap.json, without scripts. */
+export async function installShrinkwrapped(folder: string, npm?: Npm): Promise<void> {
+  // npm 12 reads only package-lock.json. Without addresses, npm uses the user's own registry.
+  const shrinkwrap = path.join(folder, 'npm-shrinkwrap.json');
+  const lock: unknown = JSON.parse(await readFile(shrinkwrap, 'utf8'), (name, value: unknown) =>
+    name === 'resolved' ? undefined : value,
+  );
+  await writeFile(path.join(folder, 'package-lock.json'), JSON.stringify(lock));
+  await rm(shrinkwrap);
+  // VS Code's lock file leaves out peer dependencies.
+  const only = ['--omit=dev', '--legacy-peer-deps', '--ignore-scripts'];
+  await runNpm(folder, ['ci', '--prefix', folder, ...only, ...quiet], npm);
 }
 
 /**
  * Runs npm in a folder, isolated from the enclosing `npm test`.
+ * @param npm default: the one that started this script, or else the one on the PATH
  * @throws Error with npm's output on failure
  */
-export async function runNpm(folder: string, args: readonly string[]): Promise<void> {
-  // Inside an npm script, this is npm's JavaScript entry point, which needs no shell.
-  const npmFile = process.env.npm_execpath;
-  const direct = npmFile !== undefined && /\.c?js$/.test(npmFile);
-  const npm = direct
-    ? spawn(process.execPath, [npmFile, ...args], { cwd: folder, env: npmEnvironment() })
-    : spawn('npm', args.map(quoteForShell), {
-        cwd: folder,
-        env: npmEnvironment(),
-        shell: needsShell,
-      });
+export async function runNpm(
+  folder: string,
+  args: readonly string[],
+  npm = runningNpm(),
+): Promise<void> {
+  const options = { cwd: folder, env: npmEnvironment() };
+  const child = npm
+    ? spawn(npm.node, [npm.main, ...args], options)
+    : spawn('npm', args.map(quoteForShell), { ...options, shell: needsShell });
   let output = '';
   const keep = (chunk: Buffer): void => {
     output = (output + chunk.toString()).slice(-4000);
   };
-  npm.stdout.on('data', keep);
-  npm.stderr.on('data', keep);
-  const stop = (): void => void npm.kill();
+  child.stdout.on('data', keep);
+  child.stderr.on('data', keep);
+  const stop = (): void => void child.kill();
   process.once('exit', stop);
   try {
     const code = await new Promise<number | null>((resolve, reject) => {
-      npm.once('error', reject);
-      npm.once('close', resolve);
+      child.once('error', reject);
+      child.once('close', resolve);
     });
     if (code !== 0) {
       throw new Error(`npm ${args.join(' ')} failed (${code ?? 'stopped'}).\n${output.trim()}`);
@@ -57,6 +75,11 @@ export async function runNpm(folder: string, args: readonly string[]): Promise<v
   } finally {
     process.off('exit', stop);
   }
+}
+
+function runningNpm(): Npm | undefined {
+  const main = process.env.npm_execpath;
+  return main !== undefined && /\.c?js$/.test(main) ? { node: process.execPath, main } : undefined;
 }
 
 /** The environment without the project variables set by an outer `npm test`. */

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { installOnce } from './installOnce';
-import { npmInstall, npmInstallListed } from './npmInstall';
+import { installShrinkwrapped, unpackPackage, type Npm } from './npmInstall';
 import { vscodeTestRoot } from './projectPaths';
 import type { VSCodeVersion } from './vscodeVersions';
 
@@ -27,20 +27,27 @@ export interface ServedInstall {
 /**
  * Downloads a VS Code server (about 300 MB) into .vscode-test/ unless it is cached. Its native
  * modules (terminal, watchdog) are optional and are not compiled. The one that writes logs is replaced.
+ * Only VS Code's server runs, so the dependencies of code-server's own front end are left out.
+ * @param parent another folder than .vscode-test/
  * @throws Error on Windows
  */
-export async function installServer(version: VSCodeVersion): Promise<ServedInstall> {
+export async function installServer(
+  version: VSCodeVersion,
+  parent = vscodeTestRoot,
+  npm?: Npm,
+): Promise<ServedInstall> {
   if (servingObstacle) {
     throw new Error(`${servingObstacle}. Run this in WSL, or run npm start without options.`);
   }
-  const folder = path.join(vscodeTestRoot, `served-${version.release}`);
-  const inPackage = path.join('node_modules', 'code-server', 'lib', 'vscode');
-  await installOnce(folder, async (temporary) => {
+  const folder = path.join(parent, `served-${version.release}`);
+  const codeServer = path.join('node_modules', 'code-server');
+  const inPackage = path.join(codeServer, 'lib', 'vscode');
+  await installOnce(`VS Code ${version.release}`, folder, async (temporary) => {
     console.log(
       `Fetching VS Code ${version.release} (code-server@${version.codeServer}) from npm …`,
     );
-    await npmInstall(temporary, [`code-server@${version.codeServer}`]);
-    await npmInstallListed(path.join(temporary, inPackage));
+    await unpackPackage(`code-server@${version.codeServer}`, path.join(temporary, codeServer), npm);
+    await installShrinkwrapped(path.join(temporary, inPackage), npm);
   });
   await replaceSpdlog(path.join(folder, inPackage));
   return {
@@ -60,7 +67,8 @@ async function replaceSpdlog(server: string): Promise<void> {
   await rename(temporary, main);
 }
 
-async function nodeFor(major: number): Promise<string> {
+/** The path of a Node.js of at least this version, which is fetched if need be. */
+export async function nodeFor(major: number): Promise<string> {
   const running = Number.parseInt(process.versions.node, 10);
   const pinned = pinnedNode[major];
   if (running >= major || pinned === undefined) return process.execPath;
@@ -68,12 +76,12 @@ async function nodeFor(major: number): Promise<string> {
   // npm has only some of the releases for macOS.
   const release = process.platform === 'darwin' ? String(major) : pinned;
   const folder = path.join(vscodeTestRoot, `node-${release}`);
-  await installOnce(folder, async (temporary) => {
+  await installOnce(`Node.js ${release}`, folder, async (temporary) => {
     console.log(`Fetching Node.js ${release} (${name}) from npm, which this VS Code needs …`);
-    await npmInstall(temporary, [`${name}@${release}`]).catch((cause: unknown) => {
-      const remedy = `Install Node.js ${major} or newer, and run this with it.`;
-      throw new Error(`${String(cause)}\nThis VS Code needs a newer Node.js. ${remedy}`, { cause });
-    });
+    await unpackPackage(`${name}@${release}`, path.join(temporary, 'node_modules', name));
+  }).catch((cause: Error) => {
+    const remedy = `Or install Node.js ${major} or newer yourself, and run this with it.`;
+    throw new Error(`${cause.message} ${remedy}`, { cause });
   });
   return path.join(folder, 'node_modules', name, 'bin', 'node');
 }

@@ -70,11 +70,11 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
   }
 
   /** Installs the package into a fresh npm project. */
-  async function installPackage(name: string, spec: string): Promise<string> {
+  async function installPackage(name: string, ...args: readonly string[]): Promise<string> {
     const folder = path.join(scratch.path, name);
     await mkdir(folder);
     await writeFile(path.join(folder, 'package.json'), '{ "private": true }\n');
-    await runNpm(folder, ['install', '--no-audit', '--no-fund', '--prefer-offline', spec]);
+    await runNpm(folder, ['install', '--no-audit', '--no-fund', '--prefer-offline', ...args]);
     return path.join(folder, 'node_modules/.bin/cloudhsm-logs');
   }
 
@@ -192,7 +192,8 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     const hasGit = spawnSync('git', ['--version']).status === 0;
     if (!hasGit || !existsSync(path.join(projectRoot, '.git')))
       skip(this, 'it needs git and a clone');
-    await assertWorks(await installPackage('git', `git+${pathToFileURL(projectRoot).href}`));
+    const url = `git+${pathToFileURL(projectRoot).href}`;
+    await assertWorks(await installPackage('git', '--allow-git=root', url));
   });
 
   it('runs from the folder of the installed extension', async function () {

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { readdir, readFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { browserObstacle } from '../host/chromium';
+import { unpackPackage, type Npm } from '../host/npmInstall';
+import { projectRoot } from '../host/projectPaths';
+import { installServer, nodeFor, servingObstacle } from '../host/servedInstall';
+import { skip } from '../host/skips';
+import { temporaryFolder, type TemporaryFolder } from '../host/temporaryFolder';
+import { vscodeVersionNamed } from '../host/vscodeVersions';
+import { openWindow } from '../window/openWindow';
+
+const pinnedNpm = 'npm@12.2.3';
+
+/** Each package of a lock file, as `place@version`. */
+async function readPackages(lockFile: string): Promise<readonly string[]> {
+  const { packages } = JSON.parse(await readFile(lockFile, 'utf8')) as {
+    packages: Record<string, { version: string }>;
+  };
+  return Object.entries(packages).map(([place, { version }]) => `${place}@${version}`);
+}
+
+describe(`the served VS Code, set up from nothing with ${pinnedNpm}`, () => {
+  let scratch: TemporaryFolder;
+  let downloads: string;
+  let npm: Npm;
+
+  beforeEach(async function () {
+    scratch = await temporaryFolder('cloudhsm-served');
+    const obstacle = servingObstacle ?? browserObstacle();
+    if (obstacle) skip(this, obstacle);
+    downloads = path.join(scratch.path, 'downloads (1)');
+    const npmFolder = path.join(scratch.path, 'npm');
+    await unpackPackage(pinnedNpm, npmFolder);
+    npm = { node: await nodeFor(24), main: path.join(npmFolder, 'bin', 'npm-cli.js') };
+  });
+  afterEach(() => scratch.remove());
+
+  for (const version of ['1.100', '1.139'].map(vscodeVersionNamed)) {
+    it(`has only the packages that VS Code ${version.name} locks, and shows the sample`, async () => {
+      const install = await installServer(version, downloads, npm);
+      const published = path.join(scratch.path, 'published');
+      await unpackPackage(`code-server@${version.codeServer}`, published);
+      const locked = await readPackages(path.join(published, 'lib/vscode/npm-shrinkwrap.json'));
+      const installed = await readPackages(
+        path.join(install.serverMain, '../../node_modules/.package-lock.json'),
+      );
+      assert.notEqual(installed.length, 0);
+      assert.deepEqual(
+        installed.filter((one) => !locked.includes(one)),
+        [],
+      );
+
+      const window = await openWindow({
+        folder: path.join(projectRoot, 'examples'),
+        underTest: { install, developmentPath: projectRoot, extensionsDir: undefined },
+      });
+      try {
+        await window.showSideBar('CloudHSM');
+        await window.expandTreeRow('Sample cluster');
+        await window.expandTreeRow('cluster-sampledemo2');
+      } finally {
+        await window.close();
+      }
+    });
+  }
+
+  it("says below npm's output what failed and what to try, and leaves nothing behind", async () => {
+    const unpublished = { ...vscodeVersionNamed('1.100'), codeServer: '4.100.999' };
+    await assert.rejects(
+      installServer(unpublished, downloads, npm),
+      /npm error .+\n\nVS Code 1\.100\.3 could not be installed\. Check .+ run this again\.$/,
+    );
+    assert.deepEqual(await readdir(downloads), []);
+  });
+});
