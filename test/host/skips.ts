@@ -21,6 +21,7 @@ const missingOnWindows = {
   signals: 'Windows cannot send a signal to a process',
   links: 'symbolic links need a privilege on Windows',
   permissions: 'Windows has no POSIX permissions',
+  deletedFiles: 'deleted files are not kept readable on Windows',
 } as const;
 
 export function skipOnWindows(context: Context, need: keyof typeof missingOnWindows): void {

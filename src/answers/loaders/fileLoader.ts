@@ -1,5 +1,8 @@
+import { existsSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import type { Search } from '../../log/search/search';
+import { deletedFileSentence } from '../../sources/files/readErrors';
+import { HumanError } from '../../sources/humanError';
 import { ReadAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
 import type { LoadListener, LogLoader } from './logLoader';
@@ -13,6 +16,8 @@ export class FileLoader implements LogLoader {
   readonly canFetch = false;
   private isStale = true;
   private edition = 0;
+  /** The files and folders that existed at the latest reading. */
+  private readPaths: readonly string[] = [];
   private pageNotes: readonly PageNote[] = [];
   /** Releases the temporary files of the latest reading. */
   private release: (() => void) | undefined;
@@ -29,6 +34,10 @@ export class FileLoader implements LogLoader {
 
   request(action: string): void {
     if (action === ReadAction.reload || action === ReadAction.reloadFiles) this.isStale = true;
+    if (action !== ReadAction.reload) return;
+    // Only the user's reload drops the rows of a deleted file, and only if others remain.
+    const remaining = this.readPaths.filter(existsSync);
+    if (remaining.length > 0) this.readPaths = remaining;
   }
 
   notes(_search?: Search, isComplete = false): readonly PageNote[] {
@@ -41,6 +50,10 @@ export class FileLoader implements LogLoader {
   /** @param signal also releases the logs that were read */
   async read(_search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     this.isStale = false;
+    const inputs = this.inputs();
+    const gone = this.readPaths.filter((one) => !existsSync(one));
+    if (gone.length > 0) throw this.explainDeletion(gone);
+    this.readPaths = inputs.filter((input) => typeof input === 'string').filter(existsSync);
     const edition = this.edition++;
     // On a reload the old rows stay until all new ones are read.
     const reading: FileReading = new FileReading(
@@ -50,7 +63,8 @@ export class FileLoader implements LogLoader {
     );
     const release = reading.hold();
     try {
-      await reading.read(this.inputs());
+      await reading.read(inputs);
+      reading.keepFiles();
       const { logs, clients, listings, progressText, hold } = reading;
       this.pageNotes = reading.pageNotes;
       onRead({ logs, clients, listings, edition, progressText, hold });
@@ -65,6 +79,13 @@ export class FileLoader implements LogLoader {
       if (signal.aborted) release();
       else signal.addEventListener('abort', this.onAbort);
     }
+  }
+
+  private explainDeletion(gone: readonly string[]): HumanError {
+    const sentences = gone.slice(0, maxNotes).map(deletedFileSentence);
+    if (gone.length < this.readPaths.length)
+      sentences.push(l10n.t('Or run Reload Events to read only the other files.'));
+    return new HumanError(sentences.join(' '), 'retry');
   }
 
   private readonly onAbort = (): void => this.release?.();

@@ -10,6 +10,8 @@ import { printable } from '../../log/text/printable';
 import { formatBytes } from '../../log/text/quantities';
 import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { readClientLog } from '../../sources/files/clientFile';
+import { ReopenedBytes } from '../../sources/files/fileBytes';
+import { FileText } from '../../sources/files/fileText';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import { findUnparsedParts } from '../decoded/unparsedParts';
@@ -33,6 +35,8 @@ import { isClientText, type LoadedLog } from './logLoader';
 export type FileInput = string | (() => Promise<LoadedLog>);
 
 const maxReports = 200;
+/** Each takes a file descriptor. */
+const maxKeptFiles = 32;
 
 /** Reads logs once, for a command. What could not be read is in their `notes`. */
 export async function readLogs(
@@ -55,6 +59,7 @@ export class FileReading {
   private folder = '';
   private isSingleFile = false;
   private readonly holders = new Set<object>();
+  private fileReleases: readonly (() => void)[] = [];
 
   constructor(
     private readonly signal: AbortSignal,
@@ -73,10 +78,19 @@ export class FileReading {
       if (!this.holders.delete(release) || this.holders.size > 0) return;
       this.disk.close();
       this.spill.close();
+      for (const releaseFile of this.fileReleases) releaseFile();
     };
     this.holders.add(release);
     return release;
   };
+
+  /** Lets the text of large audit logs, which stays on the disk, outlive their deletion until the last `hold` ends. */
+  keepFiles(): void {
+    const files = this.logs.flatMap(({ log: { content } }) =>
+      content instanceof FileText && content.bytes instanceof ReopenedBytes ? content.bytes : [],
+    );
+    this.fileReleases = files.slice(0, maxKeptFiles).map((file) => file.keep());
+  }
 
   /** The lists of keys and users among the files. Each of the `logs` has them too. */
   get listings(): readonly NamedListing[] {

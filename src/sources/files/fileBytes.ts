@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs';
 import * as l10n from '@vscode/l10n';
 import { decodeWithOffsets, type LogBytes, type TextWithOffsets } from '../../log/scan/logBytes';
 import { HumanError } from '../humanError';
@@ -82,6 +82,7 @@ export class ReopenedBytes extends FileBytes {
   private readonly inode: number;
   private readonly written: number;
   private isOpen = true;
+  private keptDescriptor: number | undefined;
   private cachedHead: Uint8Array = new Uint8Array(0);
 
   constructor(
@@ -116,6 +117,25 @@ export class ReopenedBytes extends FileBytes {
     this.isOpen = false;
   }
 
+  /**
+   * Keeps a closed file readable even if it is deleted. Not on Windows, where an open file can block other programs.
+   * @returns a function that releases it
+   */
+  keep(): () => void {
+    if (this.isOpen || process.platform === 'win32') return () => undefined;
+    try {
+      this.reopen();
+      this.keptDescriptor = this.descriptor;
+      this.isOpen = false;
+    } catch {
+      // The next read reports it.
+    }
+    return () => {
+      if (this.keptDescriptor !== undefined) closeSync(this.keptDescriptor);
+      this.keptDescriptor = undefined;
+    };
+  }
+
   override fill(target: Uint8Array, offset: number): number {
     const read = this.read(target, offset);
     if (read < target.length)
@@ -126,6 +146,8 @@ export class ReopenedBytes extends FileBytes {
   protected override read(target: Uint8Array, offset: number): number {
     if (this.member !== undefined) this.descriptor = this.member.file.descriptor;
     if (this.isOpen) return super.read(target, offset);
+    if (this.keptDescriptor !== undefined && !existsSync(this.path))
+      return readAt(this.keptDescriptor, target, offset);
     // `fill` reports where a truncated file ends.
     this.reopen(0);
     try {

@@ -1,11 +1,19 @@
 import { lstatSync } from 'node:fs';
-import { extname } from 'node:path';
+import { basename, extname } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { parseLogGroupArn } from '../model/arn';
 import { HumanError } from '../humanError';
 import { findEnclosingArchive } from './archives/archives';
 import { isFilePattern } from './filePatterns';
+
+/** For a view that has kept the events of a file which no longer exists. */
+export function deletedFileSentence(file: string): string {
+  return l10n.t(
+    '{0} was deleted or moved. Its events are shown as last read. Put it back to update them.',
+    printable(basename(file), 128),
+  );
+}
 
 /** Explains a read error and its remedy in plain words. */
 export function readErrorMessage(

@@ -70,6 +70,53 @@ describe('files in the explorer', () => {
     assert.throws(() => readText(1, 9000), ChangedFile);
   });
 
+  describe('that are deleted', () => {
+    let loaded: LoadedLogs;
+    let tab: AbortController;
+    beforeEach(() => (tab = new AbortController()));
+    afterEach(() => tab.abort());
+
+    function reload(files: FileLoader, action: string = ReadAction.reloadFiles): Promise<void> {
+      files.request(action);
+      return files.read(toSearch(''), (now) => (loaded = now), tab.signal);
+    }
+
+    it('keep their rows, even on Reload Events, until they are back', async () => {
+      const file = write('audit.log', raw);
+      const files = new FileLoader(() => [file]);
+      await reload(files);
+      rmSync(file);
+      for (const action of [ReadAction.reloadFiles, ReadAction.reload]) {
+        await assert.rejects(reload(files, action), /audit\.log was deleted or moved/);
+        assert.equal(countOf(loaded), events.length);
+      }
+      write('audit.log', Buffer.concat([raw, raw]));
+      await reload(files);
+      assert.equal(countOf(loaded), 2 * events.length);
+    });
+
+    it('are left out by Reload Events if other files remain', async () => {
+      const paths = [write('one.log', raw), write('other.log', Buffer.concat([raw, raw]))];
+      const files = new FileLoader(() => paths);
+      await reload(files);
+      rmSync(paths[1]!);
+      await assert.rejects(reload(files), /other\.log was deleted.*run Reload Events/);
+      assert.equal(countOf(loaded), 3 * events.length);
+      await reload(files, ReadAction.reload);
+      assert.equal(countOf(loaded), events.length);
+    });
+
+    it('keep the text of a large log until the tab closes @slow', async function () {
+      skipOnWindows(this, 'deletedFiles');
+      const file = write('audit.log', Buffer.alloc(6e6, raw));
+      await reload(new FileLoader(() => [file]));
+      rmSync(file);
+      assert.match(loaded.logs[0]!.log.eventText(5000), /Opcode/);
+      tab.abort();
+      assert.throws(() => loaded.logs[0]!.log.eventText(9000), ChangedFile);
+    });
+  });
+
   it('are read once if their folder is given too', async () => {
     const { clients } = await read(write('cloudhsm-pkcs11.log', `${clientRecord()}\n`), folder);
     assert.equal(clients?.length, 1);
