@@ -282,9 +282,11 @@ export class ExplorerModel {
   *computeVerdict(rules: RuleSet): Steps<Verdict | undefined> {
     const { logSet: set, safety } = this;
     if (set === undefined || set.refusal !== undefined) return undefined;
-    const isPart = (this.facts.state.unread ?? []).length > 0;
+    const cachedUntilMs = set.logs[0]?.cachedUntilMs;
+    const unreadFromUsecs = cachedUntilMs && msToUsecs(cachedUntilMs);
+    const isPart = unreadFromUsecs === undefined && (this.facts.state.unread ?? []).length > 0;
     const isCurrent = findLogsEnd(this.facts) === 'now';
-    return yield* auditLogs(set, rules, { isPart, isCurrent, safety });
+    return yield* auditLogs(set, rules, { isPart, unreadFromUsecs, isCurrent, safety });
   }
 
   /** Applies new facts, clears the caches and repeats the search. */

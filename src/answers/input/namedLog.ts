@@ -28,6 +28,8 @@ export interface NamedLog {
   readonly isPart?: boolean;
   /** For a log that was fetched from AWS up to the present: when, Unix ms. */
   readonly readAtMs?: number | undefined;
+  /** For a cached stream that could not be updated: until when its whole cluster is cached, Unix ms. */
+  readonly cachedUntilMs?: number | undefined;
   /** For a stream that is fetched in parts: the times that it lacks. */
   readonly unread?: readonly UsecsRange[];
   readonly expired?: RecordLog['expired'];

@@ -13,6 +13,7 @@ import { ReadAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
 import { withListings } from '../input/namedLog';
 import {
+  cachedUntilNote,
   cacheNotes,
   otherStreamNotes,
   tailNotes,
@@ -165,7 +166,7 @@ export class ClusterLoader implements LogLoader {
     this.isGapEmpty = false;
     this.phase = { name: 'reading' };
     try {
-      await Promise.all([this.preview(search, onRead, signal), this.list(search, signal)]);
+      await Promise.all([this.preview(search, onRead, signal), this.list(signal)]);
       const fetcher = await host.createFetcher();
       const context = { fetcher, signal, onProgress, isThorough: this.lateEvents === 'everywhere' };
       if (this.isStale) this.beginRefresh(this.toServiceTime(begun));
@@ -178,6 +179,9 @@ export class ClusterLoader implements LogLoader {
       await this.searches.run(search, onFound, signal);
       if (isRefreshing) await streams.compareCache(context);
       this.endRefresh();
+    } catch (error) {
+      if (!signal.aborted && this.readAt === undefined) await this.readCached(search);
+      throw error;
     } finally {
       this.phase = { name: 'idle' };
       await this.publish(onRead);
@@ -240,6 +244,8 @@ export class ClusterLoader implements LogLoader {
   private unreadNotes(search: Search): readonly PageNote[] {
     if (this.phase.name !== 'idle' || this.streams.all.every(({ read }) => read.length === 0))
       return [];
+    const { cachedUntilMs } = this.streams;
+    if (cachedUntilMs !== undefined) return [cachedUntilNote(cachedUntilMs)];
     const time = toMsRange(search.time);
     const unread = this.unread(time, search);
     if (unread.length === 0) return otherStreamNotes(this.unread(time));
@@ -252,17 +258,18 @@ export class ClusterLoader implements LogLoader {
       await this.publish(onRead);
   }
 
-  /** If listing fails, loads the disk cache before it throws. */
-  private async list({ time }: Search, signal: AbortSignal): Promise<void> {
+  private async list(signal: AbortSignal): Promise<void> {
+    const listed = await this.streams.list(signal);
+    this.host.memory.update({ streams: listed.map(({ name }) => name) });
+  }
+
+  private async readCached({ time }: Search): Promise<void> {
     const { memory, createFetcher } = this.host;
-    try {
-      memory.update({ streams: (await this.streams.list(signal)).map(({ name }) => name) });
-    } catch (error) {
-      if (signal.aborted || this.streams.isListed) throw error;
-      const { streams: names = [] } = memory.get();
-      await this.streams.readCached(names, toMsRange(time), await createFetcher());
-      throw error;
-    }
+    await this.streams.readCached(
+      memory.get().streams ?? [],
+      toMsRange(time),
+      await createFetcher(),
+    );
   }
 
   private async readParts(
@@ -314,6 +321,7 @@ export class ClusterLoader implements LogLoader {
   }
 
   private snapshot(progressText = this.progressMessage): LoadedLogs {
+    const { cachedUntilMs } = this.streams;
     const { indexed } = this.streams.logs;
     // The sample's times are fixed, so it has no time of reading to measure a silence against.
     const readAtMs =
@@ -323,6 +331,7 @@ export class ClusterLoader implements LogLoader {
     const logs = indexed.logs.map((log) => ({
       ...withListings(log, this.host.listings ?? []),
       readAtMs,
+      cachedUntilMs,
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;

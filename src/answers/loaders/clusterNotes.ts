@@ -135,6 +135,11 @@ export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly Pa
   return notes;
 }
 
+export function cachedUntilNote(untilMs: number): PageNote {
+  const time = formatUtc(msToUsecs(untilMs)).slice(0, 16);
+  return warningNote(l10n.t('The cached events are complete until {0} UTC.', time));
+}
+
 function readMore(): PageAction {
   return { id: ReadAction.more, label: l10n.t('Read more') };
 }

@@ -41,14 +41,16 @@ export class ClusterStreams {
   deleted: readonly DeletedStream[] = [];
   /** Whether CloudWatch no longer has the oldest event. */
   hasExpired = false;
-  /** Whether the events are from the cache alone, because the streams could not be listed. */
+  /** Whether the events are from the cache, because the first fetch failed. */
   isFromCache = false;
   private listed: Map<string, StreamProgress> | undefined;
 
   constructor(private readonly access: ClusterAccess) {}
 
-  get isListed(): boolean {
-    return this.listed !== undefined;
+  /** While the events are from the cache: the time up to which it has every stream without a hole, Unix ms. */
+  get cachedUntilMs(): number | undefined {
+    const [first] = this.isFromCache ? this.unread() : [];
+    return first !== undefined && first.from > 0 ? first.from : undefined;
   }
 
   get all(): readonly StreamProgress[] {
@@ -57,7 +59,7 @@ export class ClusterStreams {
 
   /** The parts of a range that any of the streams lacks. */
   unread(range = allTime, streams = this.all): readonly MsRange[] {
-    return this.isListed ? findUnreadRanges(streams, range) : [range];
+    return this.listed === undefined ? [range] : findUnreadRanges(streams, range);
   }
 
   /** The times that a stream lacks. */
@@ -124,17 +126,28 @@ export class ClusterStreams {
     return this.logs.add(name, sortStoredEvents(events)).length > 0;
   }
 
-  /** Loads the cached events, without a request. */
+  /**
+   * Loads the cached events, without a request.
+   * @param names the streams of an earlier listing, in case there is no newer one
+   */
   async readCached(
     names: readonly string[],
     range: MsRange,
     fetcher: CachingFetcher,
   ): Promise<void> {
-    for (const name of names) {
-      const streams = [{ cluster: this.access.cluster, name }];
-      const cached = await fetcher.read({ streams, range, signal: AbortSignal.abort() });
-      if (this.addEvents(cached)) this.isFromCache = true;
+    if (names.length === 0) return;
+    this.listed ??= new Map(names.map((name) => [name, unlistedStream(this.access.cluster, name)]));
+    for (const { stream } of this.all) {
+      const read = async (part: StreamsRange): Promise<GroupRead> => {
+        const cached = await fetcher.read({ ...part, signal: AbortSignal.abort() });
+        this.addPart(part, cached, 'outdated');
+        return cached;
+      };
+      // The rules need all times. If those are too much, the searched time may have been cut off.
+      const { isTooLong } = await read({ streams: [stream], range: allTime });
+      if (isTooLong && range.from > 0) await read({ streams: [stream], range });
     }
+    this.isFromCache = this.logs.oldest !== undefined;
   }
 
   /** @returns false if the part is too large for one step */
@@ -142,21 +155,9 @@ export class ClusterStreams {
     const result = await context.fetcher.read({ ...context, ...part });
     context.signal.throwIfAborted();
     if (result.isTooLong) return false;
-    this.addEvents(result);
     const { failure, unread } = result;
-    for (const stream of part.streams) {
-      const { read = [], outdated = [] } = this.listed?.get(stream.name) ?? {};
-      const missing = unread.flatMap((one) => (one.stream === stream ? one.range : []));
-      const got = subtractRanges(part.range, missing);
-      this.listed?.set(stream.name, {
-        stream,
-        read: mergeRanges([...read, ...got]),
-        // After a failure the events may be those of the cache.
-        outdated: failure
-          ? mergeRanges([...outdated, ...got])
-          : outdated.flatMap((one) => subtractRanges(one, got)),
-      });
-    }
+    // After a failure the events may be those of the cache.
+    this.addPart(part, result, failure === undefined ? 'current' : 'outdated');
     if (failure !== undefined) throw failure;
     if (unread.length > 0) throw new HumanError(unreadMessages(unread).join(' '), 'retry');
     return true;
@@ -187,8 +188,38 @@ export class ClusterStreams {
     this.hasExpired = (await new Retries(clock, Math.random).run(ask, signal)).length === 0;
   }
 
+  /** Adds the events of a part, and records which times they cover. */
+  private addPart(part: StreamsRange, result: GroupRead, age: 'current' | 'outdated'): void {
+    this.addEvents(result);
+    for (const stream of part.streams) {
+      const { read = [], outdated = [] } = this.listed?.get(stream.name) ?? {};
+      const missing = result.unread.flatMap((one) => (one.stream === stream ? one.range : []));
+      const got = subtractRanges(part.range, missing);
+      this.listed?.set(stream.name, {
+        stream,
+        read: mergeRanges([...read, ...got]),
+        outdated:
+          age === 'outdated'
+            ? mergeRanges([...outdated, ...got])
+            : outdated.flatMap((one) => subtractRanges(one, got)),
+      });
+    }
+  }
+
   /** @returns whether there were new events */
   private addEvents({ events }: GroupRead): boolean {
     return [...events].filter(([name, own]) => this.logs.add(name, own).length > 0).length > 0;
   }
+}
+
+/** A stream that is known only by its name. The next listing replaces it. */
+function unlistedStream(cluster: Cluster, name: string): StreamProgress {
+  const stream: LogStream = {
+    cluster,
+    name,
+    kind: 'other',
+    arn: undefined,
+    lastEventTime: undefined,
+  };
+  return { stream, read: [], outdated: [] };
 }

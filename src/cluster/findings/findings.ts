@@ -41,11 +41,15 @@ export function* buildVerdict(
   given: RuleSet,
   scope: VerdictScope = {},
 ): Steps<Verdict> {
-  const { from = -Infinity, to = Infinity, isPart = false, readAtUsecs } = scope;
+  const { from = -Infinity, to = Infinity, isPart = false, unreadFromUsecs = Infinity } = scope;
+  const readAtUsecs = scope.unreadFromUsecs ?? scope.readAtUsecs;
   const { deliveryDelay } = resolveThresholds(given);
   const delivery =
-    readAtUsecs && !isPart ? estimateDelivery(record, readAtUsecs, deliveryDelay) : undefined;
+    readAtUsecs && !isPart
+      ? estimateDelivery(record, readAtUsecs, deliveryDelay, unreadFromUsecs)
+      : undefined;
   const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
+  facts.unreadFromUsecs = unreadFromUsecs;
   facts.faults = [...(scope.faults ?? []), ...(yield* findEventFaults(record))];
   const observed = [...(scope.observed ?? []), ...observeListings(facts)];
   const hasInput = ({ id, method }: Rule): boolean =>

@@ -30,6 +30,11 @@ export interface VerdictScope {
   readonly faults?: readonly Fault[] | undefined;
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */
   readonly readAtUsecs?: number | undefined;
+  /**
+   * For logs that are complete only up to a time, Unix µs. It replaces `readAtUsecs`. Later events are audited
+   * too, but nothing is concluded from their absence.
+   */
+  readonly unreadFromUsecs?: number | undefined;
   /** Whether the logs reach up to the present. By default, only those with a `readAtUsecs` do. */
   readonly isCurrent?: boolean | undefined;
   /** What was seen outside the events. */

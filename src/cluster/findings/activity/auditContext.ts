@@ -195,7 +195,7 @@ export class AuditContext {
     const { facts, thresholds } = this;
     const { readAtUsecs = -Infinity } = this.input;
     return Math.max(
-      facts.endUsecs,
+      Math.min(facts.endUsecs, facts.unreadFromUsecs),
       Math.min(facts.toUsecs - 1, readAtUsecs - thresholds.deliveryDelay),
     );
   }
@@ -206,6 +206,11 @@ export class AuditContext {
       this.horizonUsecs,
       Math.min(this.facts.toUsecs - 1, this.input.readAtUsecs ?? -Infinity),
     );
+  }
+
+  /** Until when a pause is known to have lasted, given the time of the next event, if any. Unix µs. */
+  pauseEndUsecs(nextUsecs = Infinity): number {
+    return nextUsecs < this.facts.unreadFromUsecs ? nextUsecs : this.horizonUsecs;
   }
 
   /** The same context, as if no event could be late. */

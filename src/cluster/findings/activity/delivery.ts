@@ -15,14 +15,18 @@ export function estimateDelivery(
   { hsms, logins, names }: ClusterRecord,
   readAtUsecs: number,
   delay: number,
+  unreadFromUsecs = Infinity,
 ): Delivery {
   const loginAt = (at: number): number => logins.at(at).knownUsecs;
+  const count = partitionPoint(logins.length, (at) => loginAt(at) <= unreadFromUsecs);
   const isSilent = ({ lastUsecs }: Hsm): boolean => {
     const missed = partitionPoint(logins.length, (at) => loginAt(at) <= lastUsecs + copyDelayUsecs);
-    return missed < logins.length && loginAt(logins.length - 1) - loginAt(missed) > delay;
+    return missed < count && loginAt(count - 1) - loginAt(missed) > delay;
   };
   const isGone = (hsm: Hsm): boolean =>
     hsm.endedUsecs !== undefined || names.calls?.findCall(hsm, 'DeleteHsm') !== undefined;
   const expected = hsms.filter((hsm) => hsm.lastUsecs > 0 && !isGone(hsm) && !isSilent(hsm));
-  return new Map(expected.map((hsm) => [hsm, Math.max(hsm.lastUsecs, readAtUsecs - delay)]));
+  const deliveredUntil = ({ lastUsecs }: Hsm): number =>
+    Math.min(Math.max(lastUsecs, readAtUsecs - delay), unreadFromUsecs);
+  return new Map(expected.map((hsm) => [hsm, deliveredUntil(hsm)]));
 }

@@ -66,6 +66,8 @@ export class RecordFacts {
   readonly senders: SenderIds;
   /** What could hide a command from the rules, whatever the audited period. */
   faults: readonly Fault[] = [];
+  /** See `VerdictScope.unreadFromUsecs`. */
+  unreadFromUsecs = Infinity;
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntilUsecs: number;
   /** Maps each failed command or refused login to its events on all HSMs. */

@@ -141,14 +141,20 @@ export function listVerdictNotes(context: AuditContext): {
   const late = [...facts.delivery].flatMap(([{ name }, until]) =>
     until < facts.endUsecs ? name : [],
   );
-  if (late.length > 0)
+  const hasUnread = facts.unreadFromUsecs < Infinity;
+  if (hasUnread)
+    warn(
+      'Events after {0} UTC may be missing. The checks of gaps, silences, key copies, session keys, approvals and differences between HSMs end there.',
+      formatUtc(facts.unreadFromUsecs).slice(0, 16),
+    );
+  if (late.length > 0 && facts.endUsecs <= facts.unreadFromUsecs)
     warn(
       'From {0} UTC on, the checks of key copies, session keys, approvals, silences and differences between HSMs are waiting for the events of {1}, for at most {2}.',
       formatUtc(facts.caughtUpUsecs),
       formatHsmNames(late),
       formatLength(thresholds.deliveryDelay),
     );
-  if (context.horizonUsecs > facts.endUsecs && !facts.isPart) {
+  if (context.horizonUsecs > facts.endUsecs && !facts.isPart && !hasUnread) {
     const until = formatUtc(context.nowUsecs).slice(0, 16);
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }

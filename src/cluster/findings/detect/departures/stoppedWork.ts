@@ -200,7 +200,7 @@ function reportSilence(
 }
 
 function* findSilences(activity: Activity, context: AuditContext): DetectorRun<Detection> {
-  const { thresholds, horizonUsecs } = context;
+  const { thresholds } = context;
   const { stopLength, stopCount, overdueCount } = thresholds;
   const { times, verb } = activity;
   const overdue = findOverdueLimit(activity, thresholds);
@@ -212,7 +212,11 @@ function* findSilences(activity: Activity, context: AuditContext): DetectorRun<D
   const shortest = Math.max(stopLength, least);
   yield;
   for (const { to: next } of activity.runs(shortest - 1)) {
-    const pause = { from: times[next - 1] ?? 0, to: times[next] ?? horizonUsecs, index: next - 1 };
+    const pause = {
+      from: times[next - 1] ?? 0,
+      to: context.pauseEndUsecs(times[next]),
+      index: next - 1,
+    };
     if (pause.to - pause.from < shortest) continue;
     // The silence of a deleted account is reported only if it was active until its deletion.
     const isDeleted = deletionUsecs(activity, pause.from, context) <= pause.to;
@@ -319,7 +323,7 @@ function areBackupsOverdue(
 
 /** The times in which an account that is always logged in somewhere was not. */
 function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Detection> {
-  const { facts, thresholds, horizonUsecs } = context;
+  const { facts, thresholds } = context;
   const { times } = logins;
   const pauses: (Pause & { readonly longest: number })[] = [];
   // It was certainly logged in up to `leftUsecs`, and may have been up to `untilUsecs`.
@@ -331,7 +335,7 @@ function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Det
     const login = logins.loginOf(index);
     left = Math.max(left, login.leftUsecs ?? login.knownUsecs);
     until = Math.max(until, login.leftUsecs ?? login.untilUsecs ?? Infinity);
-    const to = times[index + 1] ?? horizonUsecs;
+    const to = context.pauseEndUsecs(times[index + 1]);
     const isLong = to - until >= Math.max(unusualAbsence.length, unusualAbsence.factor * longest);
     if (isLong && left === until && left - logins.firstUsecs >= thresholds.pastDays * dayUsecs)
       pauses.push({ from: left, to, index, longest });

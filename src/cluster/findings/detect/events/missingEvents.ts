@@ -51,11 +51,11 @@ export const gapsInLogs: Detector<GapRow> = {
   rules: ['events-missing'],
   needs: ['whole log', 'separate HSMs'],
   *find(context) {
-    const { record, toUsecs: end } = context.facts;
+    const { record, toUsecs: end, unreadFromUsecs } = context.facts;
     const expired = record.logs.flatMap((log) => log.expired ?? []);
-    const hasExpired = (gap: HsmGap): boolean =>
-      gap.isBeginning || expired.some((time) => isGapOf(time, gap));
-    const gaps = record.gaps.filter((gap) => !hasExpired(gap) && Math.min(gap.from, gap.to) < end);
+    const isUnread = (gap: HsmGap): boolean =>
+      gap.isBeginning || gap.to > unreadFromUsecs || expired.some((time) => isGapOf(time, gap));
+    const gaps = record.gaps.filter((gap) => !isUnread(gap) && Math.min(gap.from, gap.to) < end);
     const isOfExcerpt = (gap: HsmGap): boolean =>
       gap.isGuessed === true && !context.reviews.some((review) => mayCover(review, gap));
     const skipped = toGapRows(gaps.filter(isOfExcerpt));

@@ -67,7 +67,7 @@ export const stillSilentHsms: Detector<SilenceRow> = {
 export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[]> {
   const { facts, thresholds } = context;
   const { loginTimes } = context.history;
-  const { record, endUsecs, isPart } = facts;
+  const { record, endUsecs, isPart, unreadFromUsecs } = facts;
   const found: Silence[] = [];
   for (const member of record.hsms) {
     const { name: hsm, endedUsecs, restartsUsecs, pauses } = member;
@@ -77,11 +77,11 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const timeUsecs = before.timeUsecs;
-      const lastUsecs = after?.timeUsecs ?? endUsecs;
+      const lastUsecs = Math.min(after?.timeUsecs ?? endUsecs, unreadFromUsecs);
       const from = firstAtLeast(loginTimes, timeUsecs + copyDelayUsecs);
       // Expired events may have ended the silence, or the HSM.
       const unknownFrom = expired.filter((one) => one.to > timeUsecs).map((one) => one.from);
-      const until = Math.min(after?.timeUsecs ?? Infinity, ...unknownFrom);
+      const until = Math.min(after?.timeUsecs ?? Infinity, unreadFromUsecs, ...unknownFrom);
       const to = firstAtLeast(loginTimes, until - copyDelayUsecs);
       if (to - from < thresholds.silenceLogins) return;
       // Running clients log in to an HSM that has just joined, and to no other.

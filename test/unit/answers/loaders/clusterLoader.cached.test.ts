@@ -1,0 +1,158 @@
+import assert from 'node:assert/strict';
+import { generateSampleStreams } from '../../../../generators/sample/story';
+import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog';
+import { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
+import { ClusterLoader, type ClusterMemory } from '../../../../src/answers/loaders/clusterLoader';
+import type { LoadedLogs } from '../../../../src/answers/loaders/logLoader';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { dayMs, minuteMs, msToUsecs } from '../../../../src/log/time/units';
+import { systemClock } from '../../../../src/sources/clock';
+import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
+import { HumanError } from '../../../../src/sources/humanError';
+import type { LogStream } from '../../../../src/sources/model/logGroup';
+import type { LogSource } from '../../../../src/sources/model/logSource';
+import { endOfTimeMs } from '../../../../src/sources/model/timeRange';
+import { textOf } from '../../../fixtures/exploredCluster';
+import { toSearch } from '../../../fixtures/filters';
+import { MemorySource } from '../../sources/fetch/memorySource';
+import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchCache';
+
+describe('a cached cluster that AWS refuses to read @slow', () => {
+  const { cluster } = stream;
+  const stored = generateSampleStreams(1);
+  const listed = stored.map(({ name }): LogStream => ({
+    cluster,
+    name,
+    kind: 'hsm',
+    arn: undefined,
+    lastEventTime: undefined,
+  }));
+  const endMs = Math.max(...stored.map(({ events }) => events.at(-1)!.timestamp)) + minuteMs;
+  let nowMs: number;
+  let refused: 'nothing' | 'events' | 'everything';
+  let memory: ClusterMemory;
+  let scratch: ScratchCache;
+  const clock = { ...systemClock, nowMs: () => nowMs };
+
+  beforeEach(async () => {
+    [nowMs, refused, memory] = [endMs, 'nothing', {}];
+    scratch = await scratchCache(clock);
+  });
+  afterEach(() => scratch.remove());
+
+  const eventsOf = (name: string, fromMs = 0) =>
+    stored
+      .find((one) => one.name === name)!
+      .events.filter(({ timestamp }) => timestamp >= fromMs && timestamp < nowMs);
+
+  const source: LogSource = {
+    clusters: () => new MemorySource([], 1).clusters(),
+    settings: () => Promise.resolve(undefined),
+    async *streams() {
+      if (refused === 'everything') throw new HumanError('Expired.');
+      yield await Promise.resolve({ items: listed, hasMore: false });
+    },
+    async *read({ name }, options) {
+      if (refused !== 'nothing') throw new HumanError('Expired.');
+      yield* new MemorySource(eventsOf(name), 10_000).read(name, options);
+    },
+  };
+
+  const createFetcher = () =>
+    new RangeReader(scratch.cache, clock, () => 0.5).openGroup({
+      source,
+      cluster,
+      alias: ({ name }) => [name],
+    });
+
+  const createLoader = (): ClusterLoader =>
+    new ClusterLoader({
+      cluster,
+      source: () => source,
+      createFetcher,
+      memory: { get: () => memory, update: (change) => (memory = { ...memory, ...change }) },
+      clock,
+      isActive: () => true,
+    });
+
+  async function audit(loader = createLoader(), search = toSearch('')) {
+    let loaded!: LoadedLogs;
+    const reading = loader.read(search, (now) => (loaded = now), new AbortController().signal);
+    await (refused === 'nothing' ? reading : assert.rejects(reading, /Expired/));
+    const model = new ExplorerModel({ nowMs: clock.nowMs, locale: 'en-GB' });
+    model.setState({ ...model.facts.state, canFetch: true, unread: loaded.unread ?? [] });
+    atOnce(model.setLogs(loaded.logs.map(toExploredLog)));
+    atOnce(model.replay());
+    atOnce(model.checkRules());
+    const verdict = model.facts.verdict!;
+    const notes = loader.notes(search).map(({ content }) => textOf(content));
+    return {
+      verdict,
+      notes,
+      incidents: verdict.incidents.map(({ id, level }) => `${id} ${level}`),
+    };
+  }
+
+  for (const what of ['everything', 'events'] as const) {
+    it(`has the same incidents days later, and says until when it is complete (${what} refused)`, async () => {
+      const before = await audit();
+      assert.ok(before.incidents.length > 3);
+      [nowMs, refused] = [endMs + 3 * dayMs, what];
+      const loader = createLoader();
+      const { incidents, verdict, notes } = await audit(loader, toSearch('since:2026-04-16'));
+      assert.deepEqual(incidents, before.incidents);
+      assert.deepEqual([verdict.endsAt, verdict.context.nowUsecs], ['log', msToUsecs(endMs)]);
+      const time = new Date(endMs).toISOString().slice(0, 16).replace('T', ' ');
+      assert.deepEqual(notes, [`The cached events are complete until ${time} UTC.`]);
+      assert.deepEqual(loader.unread(), [{ from: endMs, to: endOfTimeMs }]);
+
+      refused = 'nothing';
+      const after = await audit(loader);
+      assert.deepEqual([after.notes, after.verdict.endsAt], [[], 'now']);
+      assert.deepEqual(after.incidents, (await audit()).incidents);
+    });
+  }
+
+  for (const holeDays of [0, 2]) {
+    it(`reports later events of one stream, but no silence or gap among them (a hole of ${holeDays} days)`, async () => {
+      const untilMs = (nowMs = Date.parse('2026-04-05T12:00Z'));
+      await audit();
+      nowMs = endMs;
+      const range = { from: untilMs + holeDays * dayMs, to: endOfTimeMs };
+      const exporter = listed.find(({ name }) =>
+        eventsOf(name, range.from).some(({ message }) => /CN_WRAP_KEY[^]*262155/.test(message)),
+      )!;
+      const events = eventsOf(exporter.name, range.from);
+      await (await createFetcher()).keep(exporter, { events, range }, nowMs);
+      refused = 'everything';
+      const { verdict } = await audit();
+      const later = verdict.findings.filter(({ lastUsecs }) => lastUsecs > msToUsecs(untilMs));
+      const rules = later.map(({ rule }) => rule.id);
+      assert.ok(rules.includes('key-exported'), rules.join());
+      assert.deepEqual(
+        rules.filter((id) => /silent|stopped|missing|assumption/.test(id)),
+        [],
+      );
+      assert.match(verdict.warnings.join(), /Events after 2026-04-05 12:00 UTC may be missing/);
+    });
+  }
+
+  it('stays a partial log if a listed stream is not cached', async () => {
+    await audit();
+    memory = { streams: [...memory.streams!, 'hsm-uncachedaaa'] };
+    refused = 'everything';
+    assert.ok((await audit()).verdict.isPart);
+  });
+
+  it('stays a partial log if only its newest events are cached', async () => {
+    memory = { streams: listed.map(({ name }) => name) };
+    const range = { from: endMs - 9 * dayMs, to: endOfTimeMs };
+    const fetcher = await createFetcher();
+    for (const one of listed)
+      await fetcher.keep(one, { events: eventsOf(one.name, range.from), range }, nowMs);
+    refused = 'everything';
+    const { verdict, notes } = await audit();
+    assert.ok(verdict.isPart);
+    assert.match(notes.join(), /^Not read: before .*; since /);
+  });
+});
