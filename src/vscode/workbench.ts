@@ -17,7 +17,7 @@ import { mergedName } from './addresses/tabName';
 import { exploreSelected, explorerScheme } from './addresses/schemes';
 import { storageKeyOf, findStreamArn } from './addresses/streamAddress';
 import { StreamDocuments, type FindSource } from './streams/streamDocuments';
-import { LoadedExtents } from './streams/streamStore';
+import { openWindowCache } from './streams/windowCache';
 import { createNoLogsDocuments } from './health/noLogsDocuments';
 import { createTrailDocuments } from './decodedText/trailDocuments';
 import { AuditDocuments } from './editor/reading/auditDocuments';
@@ -37,11 +37,9 @@ import { CloudWatchSource } from '../sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from '../sources/cloudwatch/credentials/mfaSessions';
 import { listProfiles } from '../sources/cloudwatch/credentials/profiles';
 import { RequestRates } from '../sources/cloudwatch/calls/requestRates';
-import { storageKey } from '../sources/model/connection';
 import { Connections } from '../sources/connections/connections';
 import { openSavedText } from '../sources/files/savedText';
 import { LazySource } from '../sources/model/lazySource';
-import type { StreamName } from '../sources/model/logGroup';
 import { LogListings } from './listings/logListings';
 import { getOrAdd } from '../log/collections/maps';
 import type { HandlerId } from './platform/commandIds';
@@ -80,7 +78,7 @@ export interface Workbench extends CommandContext {
 
 /** Called on first use of the sidebar, a virtual file, a command or an audit log. */
 export function openWorkbench(host: WorkbenchHost): Workbench {
-  const { log, logError, state, globalState, storage, extensionUri, version } = host;
+  const { log, logError, state, globalState, extensionUri, version } = host;
   log.info(vscode.l10n.t('CloudHSM Log Explorer {0}. Warnings and errors appear here.', version));
   const audit = new AuditDocuments(openSavedText);
   const hiddenProblems = new HiddenProblems(state, storageKeyOf);
@@ -109,36 +107,8 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     mfa.allowPrompts();
     return sourceOf(name);
   };
-  const sizeLimit = new ConfigValue('storage.limit', 1000);
-  const cache = lazy(async () => {
-    const { openDiskCaches } = await import(
-      /* webpackChunkName: "fetch" */ '../sources/diskCaches.js'
-    );
-    // The desktop uses another scheme, for which `fsPath` drops the server of a network share.
-    const folder = storage.with({ scheme: 'file' }).fsPath;
-    return openDiskCaches(folder, () => Math.max(1, sizeLimit.value) * 1_000_000);
-  });
-  const cacheKeyFor = (name: string): string => storageKey(connections.byName(name), version);
-  const streamKeyFor = (name: string, { cluster, name: stream }: StreamName): readonly string[] => [
-    cacheKeyFor(name),
-    cluster.logGroup,
-    stream,
-  ];
-  const streams = new StreamDocuments(
-    promptingSourceOf,
-    {
-      read: async (name, options) =>
-        (await cache()).ranges.read({ ...options, key: streamKeyFor(name, options.stream) }),
-      cachePage: (name, page) => {
-        const key = streamKeyFor(name, page.stream);
-        cache()
-          .then(({ ranges }) => ranges.keep({ ...page, key }))
-          .catch(logError);
-      },
-      extents: new LoadedExtents(state, logError),
-    },
-    nowMs,
-  );
+  const cache = openWindowCache(host, connections);
+  const streams = new StreamDocuments(promptingSourceOf, cache.streamStore, nowMs);
   const columnSetting = new ConfigValue<unknown>('decoded.columns', undefined);
   const columns = {
     get value() {
@@ -179,13 +149,13 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const legacyDocuments = new LegacyDocuments(
     sourceOf,
     async ({ connection, key, stream, range }) =>
-      (await cache()).searches.load([cacheKeyFor(connection), key], stream, range),
+      (await cache.open()).searches.load([cache.keyOf(connection), key], stream, range),
     systemClock,
     logError,
   );
   const queries = new QueryDocuments(sourceOf, nowMs);
   const results = new ResultDocuments(
-    async () => (await cache()).tables,
+    async () => (await cache.open()).tables,
     vscode.env.language,
     () => crypto.randomUUID(),
     logError,
@@ -221,14 +191,11 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     const { ExplorerEditors } = await import(
       /* webpackChunkName: "explorer-host" */ './explorer/explorerEditors.js'
     );
-    return (openExplorers = new ExplorerEditors({
+    openExplorers = new ExplorerEditors({
       extensionUri,
-      sourceOf,
-      createFetcher: async (name, options) =>
-        (await cache()).ranges.openGroup({
-          ...options,
-          alias: (stream) => streamKeyFor(name, stream),
-        }),
+      connections,
+      workspaceState: state,
+      createFetcher: cache.createFetcher,
       onUserAction: () => mfa.allowPrompts(),
       loadQueue: new LoadQueue(),
       documents: logs,
@@ -248,7 +215,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
         return writeLink(base, { connection, region, logGroup, search, event });
       },
       logError,
-    }));
+    });
+    subscriptions.push(openExplorers);
+    return openExplorers;
   });
   const subscriptions: { dispose(): unknown }[] = [
     streams,

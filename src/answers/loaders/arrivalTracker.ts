@@ -33,9 +33,7 @@ export class ArrivalTracker {
 
   /** Call at the start, and whenever the logs have changed. */
   update(loaded: LoadedLogs, isReading: boolean): void {
-    const shown = listTimedRows(loaded).filter(
-      ({ stream }) => this.streams?.includes(stream) !== false,
-    );
+    const shown = listTimedRows(loaded, this.streams);
     if (this.lastOld !== undefined) this.includeLateArrivals(shown, this.lastOld);
     else if (isReading || loaded.logs.length === 0) this.hasWaited = true;
     else this.begin(shown, msToUsecs(loaded.logs[0]?.readAtMs ?? Infinity));
@@ -77,7 +75,11 @@ function findEarliestArrival(sinceUsecs: number): number {
   return sinceUsecs - msToUsecs(settleMs);
 }
 
-function listTimedRows({ logs, clients = [] }: LoadedLogs): readonly TimedRows[] {
+/** @param streams those to list; undefined for all */
+export function listTimedRows(
+  { logs, clients = [] }: LoadedLogs,
+  streams: readonly string[] | undefined,
+): readonly TimedRows[] {
   return [
     ...logs.map(({ origin, log }) => ({
       stream: origin,
@@ -89,5 +91,5 @@ function listTimedRows({ logs, clients = [] }: LoadedLogs): readonly TimedRows[]
       length: log.length,
       usecsAt: (row: number) => msToUsecs(log.timeMs(row) ?? NaN),
     })),
-  ].filter(({ length }) => length > 0);
+  ].filter(({ stream, length }) => length > 0 && streams?.includes(stream) !== false);
 }

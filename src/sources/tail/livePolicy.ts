@@ -10,7 +10,7 @@ const idleTimeoutMs = 15 * minuteMs;
  * must have requested it in this window and viewed it recently.
  */
 export class LivePolicy {
-  /** False for a tail that was restored by a window reload. */
+  /** False for a tail that was restored, for example by a window reload. */
   isAsked = false;
   /** When the tail was last viewed, in Unix ms. */
   private seenAt: number;
@@ -29,7 +29,7 @@ export class LivePolicy {
     if (this.isLookedAt()) this.seenAt = now;
     if (!this.isAsked) {
       return l10n.t(
-        'This tab was restored with its window and polls every two seconds. Resume it to go live. {0}',
+        'This tab was restored and polls every two seconds. Resume it to go live. {0}',
         liveCost(),
       );
     }

@@ -9,7 +9,6 @@ import type { HoldRequest, HeldLogs } from '../decodedText/decodedDocuments';
 import { parseExplorerUri, explorerUri } from '../addresses/explorerAddress';
 import { mergedName } from '../addresses/tabName';
 import type { KnownListings } from '../listings/knownListings';
-import { explorerScheme } from '../addresses/schemes';
 import { HumanError } from '../../sources/humanError';
 import { clusterFromLogGroup } from '../../sources/model/logGroup';
 import {
@@ -18,17 +17,33 @@ import {
   type ExplorerSourceHost,
   type ExplorerDocument,
 } from './explorerSource';
+import type { PageState } from '../../webview/explorer/messages';
+import {
+  activeExplorerUri,
+  explorerUriOf,
+  findEditorTabs,
+  openEditorTab,
+  replaceEditorTabs,
+} from './editorTabs';
+import { TabStates } from './tabStates';
 import { ExplorerTab } from './explorerTab';
 import type { TabRequest } from './tabRequest';
 import type { TabHost } from './tabHost';
 import type { TailViewer } from '../../answers/loaders/logLoader';
 import { msToUsecs } from '../../log/time/units';
-import { sameUri } from '../platform/openTexts';
+import { allTabs, sameUri } from '../platform/openTexts';
 import { showPage } from '../ui/panelPage';
 
 export interface ExplorerHost extends ExplorerSourceHost, TabHost {
   readonly extensionUri: vscode.Uri;
+  readonly workspaceState: vscode.Memento;
   readonly knownListings: Pick<KnownListings, 'follow'>;
+}
+
+/** What a tab that is still opening begins with. */
+interface Opening {
+  readonly request: TabRequest;
+  readonly inherited?: PageState | undefined;
 }
 
 /** The custom editor for files, folders and clusters. */
@@ -39,21 +54,36 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     string,
     { readonly source: Promise<ExplorerSource>; users: number }
   >();
-  /** Requests for tabs that are still opening, by URI. */
-  private readonly requests = new Map<string, TabRequest>();
+  /** By URI. */
+  private readonly openings = new Map<string, Opening>();
+  private readonly states: TabStates;
+  private readonly subscription: vscode.Disposable;
+  /** Resolves once no tab is being replaced. */
+  private replacing: Promise<unknown> = Promise.resolve();
 
   /** The tab that the user last left for a raw text, by the text's URI. */
   private readonly origins = new Map<string, ExplorerTab>();
 
-  constructor(private readonly host: ExplorerHost) {}
+  constructor(private readonly host: ExplorerHost) {
+    const listOpenTabs = () =>
+      allTabs().flatMap((tab) => {
+        const uri = explorerUriOf(tab)?.toString();
+        return uri === undefined ? [] : { uri, column: tab.group.viewColumn };
+      });
+    this.states = new TabStates(host.workspaceState, listOpenTabs, host.logError);
+    this.subscription = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
+      if (closed.some(explorerUriOf)) this.states.forgetClosedTabs();
+    });
+  }
+
+  dispose(): void {
+    this.subscription.dispose();
+  }
 
   /** The explorer in the active tab. */
   get active(): ExplorerTab | undefined {
-    const { activeTab, viewColumn } = vscode.window.tabGroups.activeTabGroup;
-    const input = activeTab?.input;
-    return input instanceof vscode.TabInputCustom
-      ? this.find(input.uri, viewColumn)?.[1]
-      : undefined;
+    const uri = activeExplorerUri();
+    return uri && this.find(uri, vscode.window.tabGroups.activeTabGroup.viewColumn)?.[1];
   }
 
   /** Remembers which tab opened a raw text, so that Open Log Decoded can return to it. */
@@ -74,20 +104,29 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     )?.document.uri;
   }
 
-  /** Opens the explorer for a URI, or reveals its existing tab. */
+  /** Opens the explorer for a URI, or reveals its tab. Replaces a tab whose extension host or connection has changed. */
   async show(
     uri: vscode.Uri,
     request: TabRequest = {},
     viewColumn?: vscode.ViewColumn,
   ): Promise<void> {
+    await this.replacing;
     const [panel, tab] = this.find(uri, vscode.window.tabGroups.activeTabGroup.viewColumn) ?? [];
-    if (tab === undefined) this.requests.set(uri.toString(), request);
-    const viewType = uri.scheme === explorerScheme ? 'cloudhsm.explorer' : 'cloudhsm.explorer.file';
-    await vscode.commands.executeCommand('vscode.openWith', uri, viewType, {
-      viewColumn: panel?.viewColumn ?? viewColumn,
-      preview: false,
-    });
-    tab?.request(request);
+    if (tab !== undefined && tab.document.source.connection?.isOutdated !== true) {
+      await openEditorTab(uri, panel?.viewColumn);
+      tab.open(request);
+      return;
+    }
+    const [listed] = findEditorTabs(uri);
+    const opening = { request };
+    this.openings.set(uri.toString(), opening);
+    await openEditorTab(uri, listed?.group.viewColumn ?? viewColumn);
+    // A tab that was merely not restored has taken the request by now, unless the user has left it again.
+    const isIgnored = this.openings.get(uri.toString()) === opening;
+    if (listed === undefined || !isIgnored || findEditorTabs(uri)[0]?.isActive !== true) return;
+    const replaced = this.replace(uri, request);
+    this.replacing = Promise.allSettled([replaced]);
+    await replaced;
   }
 
   /** Looks up the `incident:` terms of a search in a tab that has these logs, if there is one. */
@@ -142,6 +181,10 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       );
     }
     const key = explorerUri(address).toString();
+    const known = this.sources.get(key);
+    // Tabs keep the events of a connection's earlier settings, but a new one must not get them.
+    const isOutdated = known && (await known.source).connection?.isOutdated;
+    if (isOutdated === true && this.sources.get(key) === known) this.sources.delete(key);
     const shared = getOrAdd(this.sources, key, () => ({
       source: openExplorerSource(address, this.host),
       users: 0,
@@ -150,7 +193,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     const source = await shared.source;
     const dispose = (): void => {
       if (--shared.users > 0) return;
-      this.sources.delete(key);
+      if (this.sources.get(key) === shared) this.sources.delete(key);
       source.dispose();
     };
     return { uri, address, source, dispose };
@@ -158,13 +201,15 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
 
   resolveCustomEditor(document: ExplorerDocument, panel: vscode.WebviewPanel): void {
     const { uri } = document;
-    const tab = new ExplorerTab(panel, document, this.host, async (other, request, isKept) => {
-      // In this order, so that the logs stay loaded.
-      await this.show(other, request, panel.viewColumn);
-      if (isKept !== true) panel.dispose();
+    const { request = {}, inherited } = this.openings.get(uri.toString()) ?? {};
+    this.openings.delete(uri.toString());
+    const tab = new ExplorerTab(panel, document, this.host, {
+      inherited,
+      saveState: (state) =>
+        this.states.set({ uri: uri.toString(), column: panel.viewColumn }, state),
+      showCluster: (wanted) => this.show(explorerUri(document.address), wanted, panel.viewColumn),
     });
-    tab.request(this.requests.get(uri.toString()) ?? {});
-    this.requests.delete(uri.toString());
+    tab.open(request);
     this.tabs.set(panel, tab);
     const followed = this.host.knownListings.follow(uri, document.source.loading);
     const closed = new AbortController();
@@ -178,16 +223,33 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       for (const [text, origin] of this.origins) if (origin === tab) this.origins.delete(text);
       tab.dispose();
     });
-    showPage(panel, this.host.extensionUri, 'explorer.js');
+    const silentHost = vscode.l10n.t(
+      'This tab is not being updated, because the extension is not responding. If extensions were restarted, run CloudHSM: Reload Events.',
+    );
+    showPage(panel, this.host.extensionUri, 'explorer.js', silentHost);
+  }
+
+  /** Gives each tab of a URI a successor with its state. The active one opens last, and gets the request. */
+  private replace(uri: vscode.Uri, request: TabRequest): Promise<void> {
+    const successors = findEditorTabs(uri).map(({ group: { viewColumn: column } }, index) => ({
+      column,
+      request: index === 0 ? request : {},
+      inherited: this.states.get({ uri: uri.toString(), column }),
+    }));
+    return replaceEditorTabs(uri, async () => {
+      for (const successor of successors.toReversed()) {
+        this.openings.set(uri.toString(), successor);
+        await openEditorTab(uri, successor.column);
+      }
+    });
   }
 
   /** Asks CloudHSM which HSMs still exist, as the sidebar does. The tab works without an answer. */
   private async listHsms(tab: ExplorerTab, signal: AbortSignal): Promise<void> {
-    const { address } = tab.document;
-    if (address.kind !== 'cluster') return;
-    const { connection, logGroup } = address;
-    const health = await this.host.sourceOf(connection).health?.();
-    const facts = await health?.facts(clusterFromLogGroup(logGroup), signal);
+    const { address, source } = tab.document;
+    if (address.kind !== 'cluster' || source.loading.isSuspended) return;
+    const health = await source.connection?.source().health?.();
+    const facts = await health?.facts(clusterFromLogGroup(address.logGroup), signal);
     tab.setCurrentHsms(facts?.hsms.map(({ id }) => id) ?? []);
   }
 

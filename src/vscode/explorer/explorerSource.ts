@@ -12,7 +12,7 @@ import { watchFile } from '../files/sourceWatch';
 import { type ExplorerAddress, clusterUri } from '../addresses/explorerAddress';
 import { baseName } from '../addresses/tabName';
 import { encodeFully, streamUri } from '../addresses/streamAddress';
-import type { FindSource, StreamDocuments } from '../streams/streamDocuments';
+import type { StreamDocuments } from '../streams/streamDocuments';
 import type { LoadQueue } from '../../answers/loaders/loadQueue';
 import type { CachingFetcher } from '../../sources/fetch/cachingFetcher';
 import type { FolderOptions } from '../../sources/fetch/streamFolders';
@@ -20,7 +20,7 @@ import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { sampleConnectionName } from '../../sources/model/connection';
 import { HumanError } from '../../sources/humanError';
-import type { LogSource } from '../../sources/model/logSource';
+import type { Connections } from '../../sources/connections/connections';
 import { toMsRange, allTime } from '../../sources/model/timeRange';
 import { type MsRange, msToUsecs } from '../../log/time/units';
 import { ClusterLoader, type ClusterMemory } from '../../answers/loaders/clusterLoader';
@@ -29,6 +29,7 @@ import { LoaderWithClients } from '../../answers/loaders/loaderWithClients';
 import { FileLoader } from '../../answers/loaders/fileLoader';
 import { LoaderWithListings } from '../../answers/loaders/loaderWithListings';
 import type { AddedListings } from '../listings/addedListings';
+import { PinnedConnection } from './pinnedConnection';
 import { TabLoading } from './tabLoading';
 import type { LoadedLog, LogLoader } from '../../answers/loaders/logLoader';
 import { WatchedSafety } from './watchedSafety';
@@ -43,6 +44,8 @@ export interface ExplorerSource {
   readonly nowMs: () => number;
   /** Only for a cluster. */
   readonly safety?: WatchedSafety;
+  /** Only for a cluster. */
+  readonly connection?: PinnedConnection;
   /** Only for a cluster: its name and region in the connection that its events came from. */
   readonly identify?: () => ClusterIdentity | undefined;
   /** Adds a log's document URI, for exports and text views. */
@@ -57,7 +60,7 @@ export interface ExplorerDocument extends vscode.CustomDocument {
 }
 
 export interface ExplorerSourceHost {
-  readonly sourceOf: FindSource;
+  readonly connections: Connections;
   /** Creates a fetcher for a log group that uses the disk cache. */
   readonly createFetcher: (
     connection: string,
@@ -84,27 +87,22 @@ async function openClusterSource(
   { connection, logGroup, clients = [] }: Extract<ExplorerAddress, { kind: 'cluster' }>,
   host: ExplorerSourceHost,
 ): Promise<ExplorerSource> {
-  const { sourceOf, createFetcher, globalState, logError } = host;
-  const sample =
-    connection === sampleConnectionName ? await sourceOf(connection).health?.() : undefined;
+  const { connections, createFetcher, globalState, logError } = host;
+  const pinned = new PinnedConnection(connection, connections);
+  const { source } = pinned;
+  const sample = connection === sampleConnectionName ? await source().health?.() : undefined;
   const nowMs = (): number => (sample ?? systemClock).nowMs();
   const key = `cluster ${encodeFully(clusterUri(connection, logGroup).path)}`;
   const listed = clusterFromLogGroup(logGroup);
   const cluster = listed.name;
-  const remembered = (): ClusterMemory => globalState.get(key, {});
+  const settingsKey = `${key} ${JSON.stringify(pinned.settings ?? {})}`;
+  // Up to version 0.8.0, all settings of a connection shared one entry.
+  const remembered = (): ClusterMemory => globalState.get(settingsKey, globalState.get(key, {}));
   const remember = (memory: ClusterMemory): void =>
-    void globalState.update(key, memory).then(undefined, logError);
-  let first: LogSource | undefined;
-  const source = (): LogSource => {
-    // Events of two accounts must not mix.
-    if ((first ??= sourceOf(connection)) === sourceOf(connection)) return first;
-    throw new HumanError(
-      vscode.l10n.t('The connection has changed. Close this tab and open the cluster again.'),
-    );
-  };
+    void globalState.update(settingsKey, memory).then(undefined, logError);
   const loader = new ClusterLoader({
     cluster: listed,
-    listings: sample && (await sourceOf(connection).listings?.()),
+    listings: sample && (await source().listings?.()),
     source,
     createFetcher: () => createFetcher(connection, { source: source(), cluster: listed }),
     memory: { get: remembered, update: (change) => remember({ ...remembered(), ...change }) },
@@ -114,7 +112,7 @@ async function openClusterSource(
   const lifetime = new AbortController();
   const files = new FileLoader(() => clients.map((source) => fileInputOf(source, host)), true);
   const listHsms = async (signal: AbortSignal) => {
-    const health = await sourceOf(connection).health?.();
+    const health = await source().health?.();
     return (await health?.facts(listed, signal))?.hsms;
   };
   const { loading, watch } = startLoading(
@@ -123,14 +121,23 @@ async function openClusterSource(
     host,
   );
   const readSafety = async (hasKeyStore: boolean, signal: AbortSignal) =>
-    readGroupSafety(sourceOf(connection), listed, hasKeyStore, signal);
+    readGroupSafety(source(), listed, hasKeyStore, signal);
   const safety = new WatchedSafety(readSafety, nowMs, logError);
+  const checkConnection = (): void => {
+    const { obstacle } = pinned;
+    if (obstacle === undefined) loading.resume();
+    else loading.suspend(obstacle);
+  };
+  checkConnection();
+  const edits = connections.onDidChange(checkConnection);
   return {
     loading,
+    connection: pinned,
     safety,
-    identify: () => first?.identify?.(listed),
+    identify: () => pinned.opened?.identify?.(listed),
     nowMs,
     sourceLog: (log, search) => {
+      const { obstacle } = pinned;
       const isPatchy = loader.unread().length > 0;
       const range = isPatchy ? toMsRange(search.time) : allTime;
       const unread = loader.unread(range, search);
@@ -140,6 +147,8 @@ async function openClusterSource(
         return { ...log, source, cluster, isExplored: true };
       };
       const contiguousPart = (): SourceLog => {
+        // Evidence and reports ask AWS about the log, and the answer could be about another account.
+        if (obstacle !== undefined) throw obstacle;
         const part = loader.contiguousText(log.origin, range);
         if (part !== undefined)
           return { ...of(part.range), log: AuditLog.of(part.text), isPart: true };
@@ -150,11 +159,12 @@ async function openClusterSource(
           ),
         );
       };
-      return isPatchy ? { ...of(range), missing, isPatchy, contiguousPart } : of(range);
+      if (isPatchy) return { ...of(range), missing, isPatchy, contiguousPart };
+      return obstacle === undefined ? of(range) : { ...of(range), contiguousPart };
     },
     dispose: () => {
       remember({ streams: remembered().streams ?? [] });
-      vscode.Disposable.from(watch, loading, safety).dispose();
+      vscode.Disposable.from(edits, watch, loading, safety).dispose();
       lifetime.abort();
     },
   };

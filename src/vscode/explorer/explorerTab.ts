@@ -6,7 +6,7 @@ import type { VisibleClientRows } from '../../answers/explorerModel/client/clien
 import { clientLineId, type ClientRow } from '../../answers/explorerModel/client/clientTimeline';
 import type { ExplorerState } from '../../answers/explorerModel/explorerFacts';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import { resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
+import { leavesScope, resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
 import { withFixedTimes } from '../../log/search/searchText';
 import { needsLabels, type Search, usesField } from '../../log/search/search';
 import { usecsOfEventId } from '../../answers/explorerModel/columns/eventIds';
@@ -27,7 +27,6 @@ import { LiveSwitch } from './liveSwitch';
 import type { TabLoading } from './tabLoading';
 import { ModelScheduler } from './modelScheduler';
 import { PageOutbox } from './pageOutbox';
-import { ScopeSwitch, type TabReplacer } from './scopeSwitch';
 import { addLoadingStatus } from './loadingStatus';
 import { expectEchoes } from '../ui/pageEcho';
 import { zoneKey } from '../ui/panelPage';
@@ -45,6 +44,15 @@ import { parseStreamScope } from '../addresses/explorerAddress';
 /** The debounce delay between typing and a CloudWatch request, in ms. */
 const debounceMs = 500;
 
+/** What a tab needs from the editor that it is in. */
+export interface TabEditor {
+  /** The state of the tab that this one replaces. */
+  readonly inherited: PageState | undefined;
+  readonly saveState: (state: PageState) => void;
+  /** Opens or reveals the tab of the whole cluster. */
+  readonly showCluster: (request: TabRequest) => Promise<void>;
+}
+
 /**
  * Passes messages between a tab's page and its model. The page holds no log: it receives only the
  * visible lines.
@@ -60,17 +68,18 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly searches: TabSearches;
   private readonly notes: TabNotes;
   private readonly actions: TabActions;
-  private readonly scopeSwitch: ScopeSwitch;
   private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
   private searchText: string;
-  /** Whether to restore the page's saved state. False once a command has set the search. */
-  private mayRestore = true;
+  /** The state that the page last reported. A restored tab learns it only when its page has loaded. */
+  private state: PageState | undefined;
+  /** What commands asked for before the page first loaded. It overrides the restored state. */
+  private earlyRequest: TabRequest = {};
   /** Whether the page is loaded. VS Code unloads the page of a hidden tab. */
   private isReady = false;
   /** True until the page first loads. VS Code queues messages until then. */
   private isFirstLoad = true;
   private focus: PageCommand | undefined;
-  /** The link that has led here from a stream's tab, until the page is told. */
+  /** The link that has replaced the search, until the page is told. */
   private followed: FollowedLink | undefined;
   private currentHsms: readonly string[] | undefined;
   private loadAbort = new AbortController();
@@ -83,12 +92,13 @@ export class ExplorerTab implements vscode.Disposable {
     private readonly panel: vscode.WebviewPanel,
     readonly document: ExplorerDocument,
     private readonly host: TabHost,
-    replaceWith: TabReplacer,
+    private readonly editor: TabEditor,
   ) {
     const { uri, source } = document;
     const { loading, nowMs } = source;
     const scope = parseStreamScope(uri);
-    const live = (this.live = new LiveSwitch(document, panel, scope));
+    const isLoaded = (): boolean => !loading.isReading && !loading.loader.needsRead(this.search);
+    const live = (this.live = new LiveSwitch(document, panel, scope, isLoaded));
     const state = (): ExplorerState => ({
       isReading: loading.isReading,
       canFetch: loading.loader.canFetch,
@@ -132,7 +142,6 @@ export class ExplorerTab implements vscode.Disposable {
       this.outbox,
     );
     this.table = new TabTable(context, () => this.show());
-    this.scopeSwitch = new ScopeSwitch(context, document, live, replaceWith);
     this.notes = new TabNotes(context, this.table);
     const { table, searches } = this;
     this.actions = new TabActions(context, {
@@ -168,6 +177,7 @@ export class ExplorerTab implements vscode.Disposable {
         loading.loadQueue.update();
         this.live.showState();
         if (!panel.visible) this.views.update();
+        this.saveState(this.state); // its group may have changed
       }),
       loading.onDidChange(() => {
         live.update();
@@ -177,6 +187,7 @@ export class ExplorerTab implements vscode.Disposable {
       host.rules.onDidChange(() => this.scheduler.recheckRules()),
       ...(source.safety ? [source.safety.onDidChange(() => this.scheduler.recheckRules())] : []),
     );
+    if (editor.inherited !== undefined) this.restore(editor.inherited);
   }
 
   dispose(): void {
@@ -281,13 +292,18 @@ export class ExplorerTab implements vscode.Disposable {
     this.outbox.send({ type: 'rowMenu', item });
   }
 
+  /** Applies a request from outside the tab. Back restores the search that it replaces. */
+  open(request: TabRequest): void {
+    const [from, view] = [this.searchText, this.views.current];
+    this.request(request);
+    if (this.state !== undefined && request.search === this.searchText)
+      this.followed = { from, to: this.searchText, view, toView: this.views.current };
+  }
+
   request(request: TabRequest): void {
     const { search, mayKeepSearch, event, isLinked, live, readAction, focus, view } = request;
     if (view !== undefined || event !== undefined) this.views.choose(view ?? 'events');
-    if (search !== undefined) this.mayRestore = false;
-    if (request.followed !== undefined && this.scheduler.appliedLogs !== undefined)
-      this.scopeSwitch.keep(this.searchText);
-    this.followed = request.followed ?? this.followed;
+    if (this.isFirstLoad) this.earlyRequest = { ...this.earlyRequest, ...request };
     const isKept = mayKeepSearch === true && this.table.lineOf(event) !== undefined;
     this.setSearch(isKept ? this.searchText : (search ?? this.searchText));
     if (event !== undefined) this.table.select(event);
@@ -322,18 +338,15 @@ export class ExplorerTab implements vscode.Disposable {
 
   private receive(message: FromPage): void {
     const { model } = this;
-    if (message.type === 'echo') return;
+    if (message.type === 'echo' || message.type === 'ping') return;
     if (message.type === 'action' || message.type === 'live') this.host.onUserAction?.();
     if ('version' in message && message.version !== model.overview.version) return;
     switch (message.type) {
       case 'ready':
-        [this.isReady, this.isFirstLoad] = [true, false];
-        this.outbox.send({ type: 'strings', strings: explorerStrings() });
-        this.notes.load();
-        this.views.load(message.state);
-        if (this.mayRestore && message.state !== undefined) this.restore(message.state);
-        else this.show();
-        this.mayRestore = false;
+        this.loadPage(message.state);
+        break;
+      case 'state':
+        this.saveState(message.state);
         break;
       case 'search':
       case 'term':
@@ -360,12 +373,7 @@ export class ExplorerTab implements vscode.Disposable {
         this.views.receive(message);
         break;
       case 'follow':
-        this.scopeSwitch
-          .follow(message.link, message.event)
-          .catch((error: unknown) => this.fail(error));
-        break;
-      case 'backToScope':
-        this.scopeSwitch.goBack(message.link).catch((error: unknown) => this.fail(error));
+        this.follow(message.link, message.event).catch((error: unknown) => this.fail(error));
         break;
       case 'action':
         this.actions.run(message.id);
@@ -383,21 +391,59 @@ export class ExplorerTab implements vscode.Disposable {
     }
   }
 
-  private leaveScope(): Promise<void> {
-    const { table, views } = this;
-    const event = views.current === 'events' ? table.detailedId : undefined;
-    return this.scopeSwitch.leave({ search: this.searchText, view: views.current, event });
+  /** Follows a link of the page. An incident belongs to the cluster, so its link leaves a stream's tab as it is. */
+  private async follow(link: FollowedLink, event: string | undefined): Promise<void> {
+    const { to: search, toView: view = 'events' } = link;
+    const { model } = this;
+    if (leavesScope(model.parse(search), model.facts)) {
+      await this.editor.showCluster({ search, event, view, focus: 'focusTable' });
+      return;
+    }
+    if (model.facts.scope !== undefined) this.outbox.send({ type: 'followed', link });
+    this.request({ search, event });
+  }
+
+  /** Turns a stream's tab into its cluster's. That may be live already, so Live is never turned off or paused. */
+  private async leaveScope(): Promise<void> {
+    const { table, views, live } = this;
+    await this.editor.showCluster({
+      search: this.searchText,
+      view: views.current,
+      event: views.current === 'events' ? table.detailedId : undefined,
+      ...(live.state === 'on' && { live: live.mode }),
+    });
+    // Only now, so that the logs stay loaded.
+    this.panel.dispose();
+  }
+
+  /** @param saved the state that VS Code has kept for the page */
+  private loadPage(saved: PageState | undefined): void {
+    const isRestored = this.isFirstLoad && saved !== undefined;
+    [this.isReady, this.isFirstLoad] = [true, false];
+    const inherited = saved === undefined ? this.state : undefined;
+    this.outbox.send({ type: 'strings', strings: explorerStrings(), state: inherited });
+    this.notes.load();
+    this.views.load(saved ?? inherited);
+    if (isRestored) {
+      this.restore(saved);
+      this.open(this.earlyRequest);
+    } else this.show();
   }
 
   private restore(state: PageState): void {
-    const { search, order = 'newest', isLive } = state;
+    const { search, order = 'newest', view = 'events' } = state;
+    this.saveState(state);
     if (order !== this.model.overview.order) this.model.sort(order);
-    this.request({
-      // Up to version 0.6.0, a tab's stream was part of its search.
-      search: this.model.facts.scope?.removeFrom(search) ?? search,
-      ...(isLive === true && this.live.state === 'off' && { live: 'restored' }),
-    });
+    // Up to version 0.6.0, a tab's stream was part of its search.
+    this.setSearch(this.model.facts.scope?.removeFrom(search) ?? search);
+    this.views.choose(view);
+    this.live.restore(state);
     this.table.restore(state);
+  }
+
+  private saveState(state: PageState | undefined): void {
+    this.state = state;
+    if (state !== undefined) this.editor.saveState(state);
   }
 
   private setSearch(text: string): void {
@@ -420,7 +466,8 @@ export class ExplorerTab implements vscode.Disposable {
 
   private show(): void {
     this.live.showState();
-    if (this.isFirstLoad && this.panel.visible && this.model.overview.lines > 0)
+    const isNew = this.isFirstLoad && this.state === undefined;
+    if (isNew && this.panel.visible && this.model.overview.lines > 0)
       this.outbox.send({ type: 'strings', strings: explorerStrings(), isEarly: true });
     else if (!this.isReady) return;
     const { document, live, model, loading } = this;
@@ -439,11 +486,11 @@ export class ExplorerTab implements vscode.Disposable {
       notes,
       this.actions.remedy?.title ?? '',
     );
+    if (this.followed !== undefined) this.outbox.send({ type: 'followed', link: this.followed });
     this.table.show(overview, this.isReady);
     if (!this.isReady) return;
     this.views.update();
     if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });
-    if (this.followed !== undefined) this.outbox.send({ type: 'followed', link: this.followed });
     this.focus = this.followed = undefined;
   }
 }

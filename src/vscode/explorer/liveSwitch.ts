@@ -9,7 +9,8 @@ import type { LoadedLogs, TailViewer } from '../../answers/loaders/logLoader';
 import type { Arrivals } from '../../answers/explorerModel/table/arrivals';
 import type { ExplorerDocument } from './explorerSource';
 import type { StreamScope } from '../../answers/explorerModel/streamScope';
-import { ArrivalTracker } from '../../answers/loaders/arrivalTracker';
+import { ArrivalTracker, listTimedRows } from '../../answers/loaders/arrivalTracker';
+import type { PageState } from '../../webview/explorer/messages';
 import { msToUsecs } from '../../log/time/units';
 
 /**
@@ -27,20 +28,20 @@ export class LiveSwitch {
   /** Speaks for the tab while that is hidden. */
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
 
+  /** @param isLoaded whether the tab has the current events of its search */
   constructor(
     private readonly document: ExplorerDocument,
     private readonly panel: vscode.WebviewPanel,
     private readonly scope: StreamScope | undefined,
+    private readonly isLoaded: () => boolean,
   ) {
-    const { uri, source } = document;
-    this.loading = source.loading;
+    this.loading = document.source.loading;
     this.viewer = {
       wantsLive: () => this.mode === 'on',
       isPaused: () => this.mode === 'paused',
       isVisible: () => panel.visible,
     };
     this.status.name = l10n.t('CloudHSM: Live Events');
-    this.status.command = { title: '', command: 'vscode.open', arguments: [uri] };
   }
 
   get state(): Overview['live'] {
@@ -74,12 +75,17 @@ export class LiveSwitch {
   /** Call when the logs have changed. */
   update(): void {
     this.tracker?.update(this.loading.loaded, this.loading.isReading);
+    // Undoing an edit of the connection must not start a billed session.
+    if (this.loading.isSuspended && this.mode === 'on') this.mode = 'restored';
+    // A restored pause has no rows to hold until they have loaded.
+    if (this.state === 'paused' && this.frozen === undefined && this.isLoaded())
+      this.frozen = this.loading.loaded;
   }
 
   get notes(): readonly PageNote[] {
     if (this.state !== 'paused') return [];
-    const count = ({ logs, clients = [] }: LoadedLogs): number =>
-      [...logs, ...clients].reduce((sum, { log }) => sum + log.length, 0);
+    const count = (logs: LoadedLogs): number =>
+      listTimedRows(logs, this.scope?.streams).reduce((sum, { length }) => sum + length, 0);
     const text = l10n.t(
       'Paused. Events waiting: {0}.',
       count(this.loading.loaded) - count(this.logs),
@@ -106,6 +112,12 @@ export class LiveSwitch {
       status.hide();
       return;
     }
+    const { viewType, viewColumn } = this.panel;
+    status.command = {
+      title: '',
+      command: 'vscode.openWith',
+      arguments: [this.document.uri, viewType, viewColumn],
+    };
     status.text = shown.text;
     status.tooltip = shown.tooltip;
     status.backgroundColor =
@@ -118,6 +130,14 @@ export class LiveSwitch {
     this.status.dispose();
   }
 
+  /** Continues as a saved state says, by polling. */
+  restore({ isLive, isPaused }: PageState): void {
+    if (isLive !== true || this.mode !== 'off') return;
+    this.set('restored');
+    if (isPaused === true) this.mode = 'paused';
+    this.update();
+  }
+
   /** @param mode omit to restart in the same mode after a failure */
   set(mode = this.mode): void {
     if (mode === 'paused' && this.mode === 'off') return;
@@ -128,7 +148,7 @@ export class LiveSwitch {
       );
       this.update();
     }
-    this.frozen = mode === 'paused' ? this.logs : undefined;
+    if (mode !== this.mode) this.frozen = mode === 'paused' ? this.logs : undefined;
     this.mode = mode;
     if (mode === 'off') this.loading.unfollow(this.viewer);
     else this.loading.follow(this.viewer);

@@ -36,6 +36,10 @@ export class TabActions {
   get remedy(): ReturnType<typeof remedyButton> {
     const { document, live } = this.parts;
     const { error } = document.source.loading;
+    if (document.source.connection?.isOutdated === true) {
+      const reload = () => executeCommand('cloudhsm.searchAgain', document.uri);
+      return { title: vscode.l10n.t('Reload Events'), run: reload };
+    }
     const run = (): void => {
       live.set();
       this.tab.request({ readAction: ReadAction.reload });

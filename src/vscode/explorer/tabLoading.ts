@@ -18,7 +18,9 @@ export class TabLoading implements vscode.Disposable {
   loaded: LoadedLogs = { logs: [], edition: 0, progressText: '' };
   /** Why the last read was incomplete. */
   error: HumanError | undefined;
-  private readonly lifetime = new AbortController();
+  isSuspended = false;
+  /** Ends all reads, when the logs are closed or suspended. */
+  private lifetime = new AbortController();
   private queue = Promise.resolve();
   private stale: LoadedLogs | undefined;
   private waiting = 0;
@@ -47,6 +49,7 @@ export class TabLoading implements vscode.Disposable {
    */
   loadFor(search: Search, outdated?: AbortSignal, isVisible = () => true): Promise<void> {
     const { loader, lifetime, loadQueue } = this;
+    if (this.isSuspended) return Promise.resolve();
     // For a cluster, skip the queue: its last entry may belong to a hidden tab, which can wait a long time.
     if (!loader.needsRead(search)) return loader.canFetch ? Promise.resolve() : this.queue;
     const read = async (interrupted: AbortSignal): Promise<void> => {
@@ -78,7 +81,7 @@ export class TabLoading implements vscode.Disposable {
   follow(viewer: TailViewer): void {
     const { audiences, loader } = this;
     audiences.add(viewer);
-    if (loader.follow === undefined || this.following !== undefined) return;
+    if (loader.follow === undefined || this.following !== undefined || this.isSuspended) return;
     const controller = (this.following = new AbortController());
     const all: TailViewer = {
       wantsLive: () => [...audiences].some(({ wantsLive }) => wantsLive()),
@@ -100,6 +103,25 @@ export class TabLoading implements vscode.Disposable {
     if (this.audiences.size > 0) return;
     this.following?.abort();
     this.following = undefined;
+  }
+
+  /** Keeps what has been loaded, and reads nothing more until `resume`. */
+  suspend(reason: HumanError): void {
+    this.lifetime.abort();
+    this.following?.abort();
+    this.following = undefined;
+    this.isSuspended = true;
+    this.error = reason;
+    this.changes.fire();
+  }
+
+  resume(): void {
+    if (!this.isSuspended) return;
+    this.lifetime = new AbortController();
+    this.isSuspended = false;
+    this.error = undefined;
+    for (const viewer of this.audiences) this.follow(viewer);
+    this.changes.fire();
   }
 
   dispose(): void {

@@ -1,4 +1,4 @@
-import type { FollowedLink, PageCommand, ViewId } from '../../webview/explorer/messages';
+import type { PageCommand, ViewId } from '../../webview/explorer/messages';
 import type { LiveMode } from './liveStatus';
 
 /** What a command wants a tab to show. Omitted members leave the tab unchanged. */
@@ -14,8 +14,6 @@ export interface TabRequest {
   /** An action id for the tab's loader: see `ReadAction`. */
   readonly readAction?: string;
   readonly focus?: PageCommand;
-  /** The link in a stream's tab that leads here, for Back. */
-  readonly followed?: FollowedLink;
   /** Defaults to Events if an `event` is given. */
   readonly view?: ViewId;
 }

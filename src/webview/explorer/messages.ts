@@ -68,9 +68,16 @@ export interface SelectedLines {
 }
 
 export type ToPage =
+  | { readonly type: 'ping' }
   | { readonly type: 'echo' }
   /** `isEarly` means sent before `ready`, so the messages that follow ignore the page's saved state. */
-  | { readonly type: 'strings'; readonly strings: ExplorerStrings; readonly isEarly?: boolean }
+  | {
+      readonly type: 'strings';
+      readonly strings: ExplorerStrings;
+      readonly isEarly?: boolean;
+      /** For a page without a state of its own: that of the tab that it replaces. */
+      readonly state?: PageState | undefined;
+    }
   | (SelectedLines & {
       readonly type: 'overview';
       readonly overview: Overview;
@@ -92,7 +99,7 @@ export type ToPage =
   | { readonly type: 'reveal'; readonly version: number; readonly line: number }
   | { readonly type: 'command'; readonly command: PageCommand }
   | { readonly type: 'showView'; readonly view: ViewId }
-  /** A link in the tab of a stream has led here. */
+  /** A link has replaced the search, and the page could not know that it would. */
   | { readonly type: 'followed'; readonly link: FollowedLink }
   | { readonly type: 'badge'; readonly view: ModuleViewId; readonly badge: Badge | undefined }
   | { readonly type: 'view'; readonly view: ModuleViewId; readonly message: unknown }
@@ -113,11 +120,9 @@ export interface FollowedLink {
   readonly view: ViewId;
   /** The view that it leads to, if not Events. */
   readonly toView?: ViewId | undefined;
-  /** The scope of the tab that it was in, if it led out of that. */
-  readonly streams?: readonly string[] | undefined;
 }
 
-/** The state that survives a reload. */
+/** A tab's state, which is saved and restored as one value. */
 export interface PageState {
   readonly search: string;
   /** The id of the selected event. */
@@ -125,7 +130,9 @@ export interface PageState {
   /** The id of the top visible event; undefined at the start of the table. */
   readonly top: string | undefined;
   readonly order?: Overview['order'];
+  /** Also true while paused. */
   readonly isLive?: boolean;
+  readonly isPaused?: boolean;
   readonly isDetailsClosed?: boolean;
   readonly detailsSize?: DetailsSize;
   readonly view?: ViewId;
@@ -136,14 +143,14 @@ export interface PageState {
 }
 
 export type FromPage =
+  | { readonly type: 'ping' }
+  | { readonly type: 'state'; readonly state: PageState }
   | { readonly type: 'echo' }
   | { readonly type: 'ready'; readonly state: PageState | undefined }
   | { readonly type: 'showView'; readonly view: ViewId }
   | { readonly type: 'view'; readonly view: ModuleViewId; readonly message: unknown }
   /** Runs the search of a link, and selects an event by its id. */
   | { readonly type: 'follow'; readonly link: FollowedLink; readonly event?: string | undefined }
-  /** Returns to the tab of the link's streams. */
-  | { readonly type: 'backToScope'; readonly link: FollowedLink }
   /** With `caret`, it also asks for suggestions. */
   | { readonly type: 'search'; readonly text: string; readonly caret?: number | undefined }
   /** Adds a search to the history. */

@@ -1,4 +1,5 @@
 import { type Overview, toPlainText } from '../../answers/explorerModel/viewModel';
+import { watchHost } from '../hostWatch';
 import { adoptStyle, button, hasChangedParts, element, fillPlaceholders } from '../rendering';
 import { Announcer } from './announcer';
 import { CoverageLine } from './coverageLine';
@@ -143,6 +144,7 @@ class Page {
   receive(message: ToPage): void {
     switch (message.type) {
       case 'strings':
+      case 'ping':
         break;
       case 'echo':
         this.ignoreKeys();
@@ -167,8 +169,7 @@ class Page {
         this.choose(message.view);
         break;
       case 'followed':
-        this.addToTrail(message.link);
-        this.showBack();
+        this.arrive(message.link);
         break;
       case 'badge':
         this.tabs.showBadge(message.view, message.badge);
@@ -185,6 +186,15 @@ class Page {
       case 'say':
         this.announcer.sayAndShow(message.sentence);
     }
+  }
+
+  /** Without its host, the page cannot claim to be live, loading or complete. Its warnings still hold. */
+  showHostState(isSilent: boolean): void {
+    if (this.overview === undefined) return;
+    const { live, coverage } = this.overview;
+    const notes = coverage.notes.filter(({ isWarning }) => isWarning);
+    this.showLive(isSilent && live !== 'unavailable' ? 'off' : live);
+    this.coverage.show(isSilent ? { ...coverage, notes, isReading: false } : coverage);
   }
 
   private createHost(view: ModuleViewId, links: LinkHost): ViewHost {
@@ -261,7 +271,8 @@ class Page {
       this.diagnosis.replaceChildren(...renderRichText(diagnosis ?? [], this.links));
     this.placeDiagnosis();
     for (const view of this.views.values()) view.showOverview?.(overview);
-    this.setState({ search, order: overview.order, isLive: live === 'on' || live === 'paused' });
+    const isPaused = live === 'paused';
+    this.setState({ search, order: overview.order, isLive: live === 'on' || isPaused, isPaused });
     this.showBack();
     if (this.view !== 'events') return;
     const counts = [
@@ -324,15 +335,18 @@ class Page {
 
   private follow(search: string, event?: string, toView: ViewId = 'events'): void {
     const link = { from: this.search.text, to: search, view: this.view, toView };
-    if (link.from !== search || link.view !== toView) this.addToTrail(link);
-    this.choose(toView);
-    this.views.get(toView)?.expectLink?.();
-    this.focusView();
+    // A link in a stream's tab may lead to another tab. If it does not, the extension answers with `followed`.
+    if (this.overview?.scope === undefined) this.arrive(link);
     this.send({ type: 'follow', link, event });
   }
 
-  private addToTrail(link: FollowedLink): void {
-    this.setState({ trail: [...(this.state.trail?.slice(1 - maxTrail) ?? []), link] });
+  private arrive(link: FollowedLink): void {
+    const { from, to, view, toView = 'events' } = link;
+    if (from !== to || view !== toView)
+      this.setState({ trail: [...(this.state.trail?.slice(1 - maxTrail) ?? []), link] });
+    this.choose(toView);
+    this.views.get(toView)?.expectLink?.();
+    this.focusView();
   }
 
   private goBack(): void {
@@ -340,10 +354,6 @@ class Page {
     const link = trail.at(-1);
     if (link === undefined) return;
     this.setState({ trail: trail.slice(0, -1) });
-    if (link.streams !== undefined) {
-      this.send({ type: 'backToScope', link });
-      return;
-    }
     this.send({ type: 'search', text: link.from });
     this.choose(link.view);
     this.focusView();
@@ -377,8 +387,11 @@ class Page {
   }
 
   private setState(change: Partial<PageState>): void {
-    this.state = { ...this.state, ...change };
-    this.saveState(this.state);
+    const state = { ...this.state, ...change };
+    if (JSON.stringify(state) === JSON.stringify(this.state)) return;
+    this.state = state;
+    this.saveState(state);
+    this.send({ type: 'state', state });
   }
 }
 
@@ -390,6 +403,7 @@ let page: Page | undefined;
 function receive(message: ToPage): void {
   if (message.type === 'strings') {
     if (message.isEarly === true && api.getState() !== undefined) return;
+    if (message.state !== undefined) api.setState(message.state);
     page ??= new Page(
       message.strings,
       api.getState(),
@@ -398,5 +412,9 @@ function receive(message: ToPage): void {
     );
   } else page?.receive(message);
 }
+watchHost(
+  (ping) => api.postMessage(ping),
+  (isSilent) => page?.showHostState(isSilent),
+);
 window.addEventListener('message', ({ data }) => [data as PostedToPage].flat().forEach(receive));
 api.postMessage({ type: 'ready', state: api.getState() });

@@ -83,16 +83,16 @@ describe('a cluster with a replaced HSM and a password that only some clients go
     );
   }
 
-  /** Follows the link of an incident to the cluster, and goes back. */
+  /** Follows the link of an incident to the cluster, and closes that tab. */
   async function followIncident(link: Locator, stream: string): Promise<void> {
     assert.match(await link.innerText(), /^Show \d+ events? in the cluster$/);
     const count = await numberOn(link);
     await link.click();
-    await waitForTabs(cluster);
+    await waitForTabs(cluster, stream);
     await waitForMatches(count, total);
     assert.equal(await explorer.scope.isVisible(), false);
     await takePicture(window(), 'main-job-incident');
-    await back().click();
+    await window().page.locator('.tab.active').click({ button: 'middle' });
     await waitForTabs(stream);
     await waitForStream(stream);
   }
@@ -216,23 +216,31 @@ describe('a cluster with a replaced HSM and a password that only some clients go
     });
   }
 
-  it('leaves the cluster’s own tab as it was after a stream’s headline and Back', async () => {
+  it('opens a stream’s incident in the cluster’s tab without Live, where Back restores the search', async () => {
     await showStreams();
     await explorer.open(cluster);
     await explorer.find('logout');
     await rowMenu(window(), refusing, 'Open Stream Decoded');
     await waitForStream(refusing);
-    await explorer.page.locator('.banners .opensCard').click();
-    await waitForTabs(cluster);
-    await explorer.findings.locator('.incident.isChosen').waitFor();
-    await back().click();
-    await waitForTabs(cluster, refusing);
+    // The cluster's tab is then not restored until the link leads to it.
+    await window().reload();
     await waitForStream(refusing);
-    await window().runCommand('View: Close Editor');
-    await waitForTabs(cluster);
+    await explorer.page.getByRole('button', { name: 'Live', exact: true }).click();
+    await explorer.page.locator('.live .dot.on').waitFor();
+    await explorer.page.locator('.banners .opensCard').click();
+    await explorer.findings.locator('.incident.isChosen').waitFor();
+    await explorer.page.locator('.live .dot.off').waitFor();
+    await back().click();
     await until(
       'its search is back',
       async () => (await explorer.search.inputValue()) === 'logout',
     );
+    await waitForTabs(cluster, refusing);
+
+    await window().page.locator('.tab', { hasText: refusing }).click();
+    await waitForStream(refusing);
+    assert.equal(await viewTab('Events').getAttribute('aria-selected'), 'true');
+    await window().runCommand('CloudHSM: Stop Live Events');
+    await until('no live tail is open', () => endpoint.live.count === 0);
   });
 });

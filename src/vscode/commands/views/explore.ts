@@ -6,10 +6,11 @@ import { holdsEvents } from '../../../answers/input/textKind';
 import { AuditLog } from '../../../log/table/auditLog';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import type { DecodedAddress } from '../../addresses/decodedAddress';
-import { clusterUri } from '../../addresses/explorerAddress';
+import { clusterUri, parseExplorerUri } from '../../addresses/explorerAddress';
 import { baseName } from '../../addresses/tabName';
 import { findEventPiece } from '../../editor/reading/documentPieces';
 import { clientLanguage, isAudit, mayHoldEvents } from '../../platform/languageIds';
+import { activeExplorerUri } from '../../explorer/editorTabs';
 import type { TabRequest } from '../../explorer/tabRequest';
 import { clientLineId } from '../../../answers/explorerModel/client/clientTimeline';
 import { eventIdOfRow } from '../../../answers/explorerModel/columns/eventIds';
@@ -50,9 +51,16 @@ export async function updateExplorer(
   buildRequest: BuildRequest,
   chosen?: LogArgument,
 ): Promise<void> {
-  const tab = context.activeExplorer();
-  if (tab !== undefined && (chosen === undefined || isSame(chosen, tab.document.uri))) {
-    tab.request(buildRequest(tab.typedText, context));
+  const active = activeExplorerUri();
+  if (active !== undefined && (chosen === undefined || isSame(chosen, active))) {
+    const explorers = await context.explorers();
+    if (explorers.active === undefined) await explorers.show(active);
+    const tab = explorers.active;
+    const request = buildRequest(tab?.typedText ?? '', context);
+    const fetches = request.readAction !== undefined || request.live === 'on';
+    if (fetches && tab?.document.source.connection?.isOutdated === true)
+      await explorers.show(active, request);
+    else tab?.request(request);
     return;
   }
   const one = chosen ?? activeLogTextUri() ?? (await findActiveClusterUri(context));
@@ -71,8 +79,8 @@ async function showExplorer(
   const event = await findCursorEventId(context, first, (line) => clientLineId(0, line));
   const wanted = buildRequest(search, context);
   const mayKeepSearch = decodedAddressOf(first).search === '' && wanted.search === undefined;
-  const isStream = !(first instanceof vscode.Uri) && first.kind === 'stream';
-  const request = { search, mayKeepSearch, event, ...(isStream && { view: 'events' as const }) };
+  // Merely opening a log leaves its tab as it is.
+  const request = search === '' && event === undefined ? {} : { search, mayKeepSearch, event };
   await (await context.explorers()).show(uri, { ...request, ...wanted });
 }
 
@@ -236,10 +244,12 @@ export const openTailed = createExplorerCommand((search) => ({
 
 /** Shows the events of a cluster or stream as they arrive. */
 export const showLiveEvents: CommandFactory = (context) => async (chosen?: LogArgument) => {
-  const explored = context.activeExplorer()?.document;
+  const explored = activeExplorerUri();
   const one =
     chosen ??
-    (explored?.address.kind === 'cluster' ? explored.uri : await findActiveClusterUri(context)) ??
+    (explored && parseExplorerUri(explored)?.kind === 'cluster'
+      ? explored
+      : await findActiveClusterUri(context)) ??
     (await pickClusterRow(context, vscode.l10n.t('Show the live events of which cluster?')));
   if (one !== undefined) await updateExplorer(context, () => ({ live: 'on' }), one);
 };
@@ -249,9 +259,8 @@ export function orInExplorer(readAction: string, onStream: CommandFactory): Comm
   return (context) => {
     const command = onStream(context);
     return async (...args) => {
-      const tab = args.length === 0 ? context.activeExplorer() : undefined;
-      if (tab === undefined) await command(...args);
-      else tab.request({ readAction });
+      if (args.length > 0 || activeExplorerUri() === undefined) await command(...args);
+      else await updateExplorer(context, () => ({ readAction }));
     };
   };
 }
