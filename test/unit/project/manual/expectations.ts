@@ -5,6 +5,7 @@ import { PassThrough } from 'node:stream';
 import { cliCommands } from '../../../../src/cli/commands';
 import { until } from '../../../host/until';
 import { linesOf, readPage } from './examples';
+import { assertAllowsRequests } from './iamPolicy';
 import type { Reader } from './reader';
 import { cluster, download } from './scenes';
 
@@ -408,16 +409,7 @@ export const ofFiles: Readonly<Record<string, Expectation>> = {
     const [pattern] = Object.keys(Object.values(JSON.parse(text) as Record<string, object>)[0]!);
     assert.ok(readFileSync('package.json', 'utf8').includes(`"filenamePattern": "${pattern}"`));
   },
-  '"Sid": "ReadAuditLogs"': (text) => {
-    const { Statement } = JSON.parse(text) as { Statement: { Action: string | string[] }[] };
-    const allowed = Statement.flatMap(({ Action }) => Action).map((one) => one.split(':')[1]);
-    const source = readdirSync('src/sources/cloudwatch', { recursive: true, encoding: 'utf8' })
-      .filter((file) => /(?:Api|eventPages)\.ts$/.test(file))
-      .map((file) => readFileSync(`src/sources/cloudwatch/${file}`, 'utf8'))
-      .join('');
-    const sent = Array.from(source.matchAll(/\b([A-Z]\w+)Command\b/g), ([, name]) => name);
-    assert.deepEqual(new Set(allowed), new Set(sent));
-  },
+  '"Sid": "ReadAuditLogs"': assertAllowsRequests,
 };
 
 /** Lines that build, install or start the product take minutes. These tests do what they do. */
