@@ -61,6 +61,23 @@ describe('the printed audit report', () => {
     return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
   }
 
+  it('keeps each name in the Routine table on one line', async () => {
+    await page.setContent((await runCommand(['audit', '--sample', '--format', 'html'], {})).stdout);
+    await page.setViewportSize({ width: 658, height: 964 });
+    await page.emulateMedia({ media: 'print' });
+    const names = await page.evaluate<string[]>(`
+      Array.from(document.querySelectorAll('#routine td:first-child'), (cell) => {
+        const range = new Range();
+        range.selectNodeContents(cell);
+        return cell.textContent + ': ' + range.getClientRects().length;
+      })`);
+    assert.ok(names.includes('payments_app: 1'), names.join());
+    assert.deepEqual(
+      names.filter((name) => !name.endsWith(': 1')),
+      [],
+    );
+  });
+
   for (const name of ['change-of-applications', 'key-per-tenant']) {
     it(`has a one-page summary, and at most 12 pages before the appendices, for 90 days of ${name}`, async () => {
       const { logs } = knownClusters.find((one) => one.name === name)!.generate();

@@ -31,7 +31,7 @@ export function buildRoutineSection(input: DocumentFacts): DocSection {
   const routine = routineInPeriod(input.verdict);
   const table = buildDocTable(
     [
-      column(l10n.t('Who')),
+      column(l10n.t('Who'), 'name'),
       column(l10n.t('Does what')),
       column(l10n.t('How often')),
       column(l10n.t('When'), 'short'),

@@ -40,8 +40,11 @@ export function inlinesOf(text: DocText): readonly Inline[] {
 
 export interface DocColumn {
   readonly title: string;
-  /** `short`: its cells stay on one line. `number`: and are aligned to the right. */
-  readonly form?: 'short' | 'number' | 'evidence';
+  /**
+   * `name`: it is as wide as its longest word. `short`: its cells stay on one line. `number`: and are
+   * aligned to the right.
+   */
+  readonly form?: 'name' | 'short' | 'number' | 'evidence';
 }
 
 export interface DocTable {

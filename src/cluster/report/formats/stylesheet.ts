@@ -4,7 +4,8 @@ import type { ReportDocument } from '../document/document';
 
 /**
  * Styles the HTML report for any screen width and for print. It sets every colour, because a
- * webview's own styles follow the theme.
+ * webview's own styles follow the theme. The first page's height has a limit in millimetres, because
+ * 99vh is more than Firefox fits between the margins.
  */
 export const stylesheet = `:root { color-scheme: light; --ink: #1b1f24; --muted: #57606a; --rule: #d8dee4; --bad: #b01011; --warn: #855f00; --old: #27496d; --new: #7b9cc0; font-size: 15px; }
 * { box-sizing: border-box; print-color-adjust: exact; -webkit-print-color-adjust: exact; }
@@ -42,6 +43,7 @@ th, td { padding: .32rem .9rem .32rem 0; border-bottom: 1px solid var(--rule); t
 th { font-size: .84rem; font-weight: 400; color: var(--muted); white-space: nowrap; }
 td:not([class]) { min-width: 6.5rem; }
 :is(th, td):last-child { padding-right: 0; }
+td.name { max-width: 18rem; overflow-wrap: break-word; }
 .short, .number { width: 1%; white-space: nowrap; }
 .number, .evidence { text-align: right; }
 .evidence { width: 7.5rem; min-width: 5.5rem; overflow-wrap: normal; }
@@ -106,7 +108,7 @@ pre { margin: .15rem 0 0; padding: .3rem .5rem; background: #f0f3f6; font-size: 
   body { background: none; }
   main { max-width: none; padding: 0; }
   .table, .bars { overflow: visible; }
-  .front { min-height: 99vh; break-after: page; }
+  .front { min-height: min(99vh, 252mm); break-after: page; }
   .appendix { break-before: page; }
   .appendix, #incidents { margin-top: 0; }
   tr, article, div.events > div, section:not([id]) { break-inside: avoid; }
