@@ -9,7 +9,7 @@ interface Manifest {
   readonly version: string;
   readonly contributes: {
     readonly configuration: { readonly properties: Readonly<Record<string, object>> };
-    readonly keybindings: readonly { readonly key: string }[];
+    readonly keybindings: readonly { readonly key: string; readonly win?: string }[];
   };
 }
 
@@ -68,7 +68,8 @@ describe('the documentation', () => {
 
   it('names every key', () => {
     const text = read('docs/commands.md').toLowerCase();
-    for (const { key } of contributes.keybindings) assert.ok(text.includes(`\`${key}\``), key);
+    for (const { key, win = key } of contributes.keybindings)
+      assert.ok(text.includes(`\`${win}\``), win);
   });
 
   it('names every folder of the lower layers in ARCHITECTURE.md, and only files that exist', () => {

@@ -5,6 +5,7 @@ import { generatedParts } from '../../../generators/generatedFiles';
 interface Entry {
   readonly command?: string;
   readonly key?: string;
+  readonly win?: string;
   readonly when?: string;
 }
 
@@ -133,6 +134,17 @@ describe('the commands of the extension', () => {
     for (const { key = '', command } of keybindings) {
       const [, letter] = /^ctrl\+alt\+(?:shift\+)?([a-z])$/.exec(key) ?? [];
       if (letter !== undefined) assert.doesNotMatch(letter, typed, command);
+    }
+  });
+
+  it('give Ctrl+Alt+W and Ctrl+Alt+R a function key on Windows, where some layouts type with them', () => {
+    const typing = keybindings.filter(({ key = '' }) => /^ctrl\+alt\+(?:shift\+)?[wr]$/.test(key));
+    assert.equal(typing.length, 5);
+    for (const { command, when = '' } of typing) {
+      // Menus and tooltips show a command's last binding.
+      const shown = keybindings.findLast((binding) => binding.command === command);
+      assert.match(shown?.win ?? '', /^ctrl\+(?:shift\+)?f[78]$/, command);
+      assert.equal(shown?.when, when.replaceAll(' && !(isMac && findWidgetVisible)', ''), command);
     }
   });
 

@@ -6,6 +6,7 @@ import { debounceMs, findRows, nextFailureLink } from '../rawFailures';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { isWrapped } from '../reading/rawLines';
 import { isCursorUnmoved } from '../selectedEvents';
+import { describeFailureKeys } from './failureKeys';
 
 /** The failures of a document, as of its last count. */
 interface Failures {
@@ -35,9 +36,7 @@ export class FailureStatus implements vscode.Disposable {
     const { window, workspace } = vscode;
     this.item.name = vscode.l10n.t('CloudHSM: Failures');
     this.item.command = nextFailureLink(this.item.name);
-    this.item.tooltip = vscode.l10n.t(
-      'Go to the next failure (Ctrl+Alt+W). Ctrl+Alt+Shift+W goes to the previous one.',
-    );
+    this.item.tooltip = describeFailureKeys(process.platform, vscode.env.remoteName);
     const recountIfActive = (document: vscode.TextDocument, delayMs: number): void => {
       if (document === window.activeTextEditor?.document) this.scheduleCount(delayMs);
     };
