@@ -24,6 +24,12 @@ export function typedPath(text) {
   return path.resolve(process.env.INIT_CWD ?? '', text);
 }
 
+/** Runs Node in the project's root. If that fails, exits with its code. */
+export function runOrExit(args) {
+  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
 function checkNode() {
   const [major, minor] = process.versions.node.split('.').map(Number);
   if (major < oldestNode[0] || (major === oldestNode[0] && minor < oldestNode[1])) {

@@ -1,9 +1,9 @@
 // npm start: opens VS Code with the extension, the sample and a local CloudWatch Logs endpoint.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { root, setup, typedPath } from './setup.mjs';
+import { root, runOrExit, setup, typedPath } from './setup.mjs';
 
 const help = `npm start [-- [FOLDER] [OPTIONS]]
 
@@ -70,11 +70,6 @@ function folderOf([name, ...others]) {
   return folder;
 }
 
-function run(args) {
-  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
-  if (status !== 0) process.exit(status ?? 1);
-}
-
 let options;
 try {
   options = readOptions();
@@ -88,8 +83,8 @@ if (options.help) {
 }
 setup();
 console.log('Building the extension …');
-run(['scripts/build.mjs', '--development', '--cached']);
-run(['scripts/compile.mjs', '--noCheck']);
+runOrExit(['scripts/build.mjs', '--development', '--cached']);
+runOrExit(['scripts/compile.mjs', '--noCheck']);
 const child = spawn(
   process.execPath,
   [path.join(root, 'out/test/host/start.js'), JSON.stringify(options)],
