@@ -4,6 +4,7 @@ import { narrowSearch, type Search } from '../../log/search/search';
 import { appendTerms, applyEdits } from '../../log/search/searchEdits';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { clockOfNow } from '../../log/search/searchTimes';
+import type { EventKinds } from './columns/eventKinds';
 import type { PageAction } from './viewModel';
 import { parseSyntax, type TermNode } from '../../log/search/searchSyntax';
 
@@ -22,6 +23,11 @@ export class StreamScope {
   static fromText(text: string): StreamScope | undefined {
     const term = findStreamTerms(text).at(-1);
     return term && new StreamScope(term.values.map((value) => value.text));
+  }
+
+  /** Tests whether an HSM logs to these streams. One stream may mix several HSMs, whose names are then guessed. */
+  createHsmTest(kinds: EventKinds): (hsm: string) => boolean {
+    return kinds.hsmTest(findStreamTerms(this.term).flatMap(({ values }) => values));
   }
 
   /** Writes the scope into a search that leaves the tab: for an export, a link or a saved search. */

@@ -1,13 +1,12 @@
 import type { Routine } from '../../../cluster/findings/activity/routine';
-import { visitInSteps } from '../../../cluster/series';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/wording/describedFinding';
 import { logOf, rowOf, type EventRef } from '../../../cluster/record/recordLog';
-import { inBatches } from '../../../log/collections/batches';
 import { isEmptySearch } from '../../../log/search/search';
 import type { Steps } from '../../../log/collections/slices';
 import { findRowPosition } from '../columns/eventIds';
 import type { ExplorerFacts } from '../explorerFacts';
+import { addCopies } from '../overview/incidentEvents';
 import { matchesFinding, type LocatedIncident } from '../overview/locatedIncidents';
 import type { SearchSelection } from '../selection';
 
@@ -23,7 +22,7 @@ export interface SearchedVerdict {
 /** About a millisecond of work. */
 const eventsPerStep = 2048;
 
-/** Narrows a verdict to a search as `audit --where` does. Looks up each finding's events once for all searches. */
+/** Narrows a verdict to a search. Looks up each finding's events once for all searches. */
 export class LocatedVerdict {
   private readonly positions = new Map<DescribedFinding | Routine, readonly number[]>();
 
@@ -42,15 +41,11 @@ export class LocatedVerdict {
       routine: verdict.routine,
     };
     if (isEmptySearch(search)) return whole;
-    const needsEvents = search.terms.length > 0;
-    if (needsEvents) {
-      const locate = (finding: DescribedFinding): void => {
-        if (!this.positions.has(finding))
-          this.positions.set(finding, this.findPositions(finding.allEvents));
-      };
-      yield* visitInSteps([...whole.changes, ...whole.excepted], locate, 256);
+    if (search.terms.length > 0) {
+      for (const finding of [...whole.changes, ...whole.excepted])
+        yield* this.locate(finding, () => finding.allEvents, finding.plain.joins !== 'hsm');
     }
-    for (const routine of whole.routine) yield* this.locateRoutine(routine);
+    for (const routine of whole.routine) yield* this.locate(routine, () => routine.events, true);
     const isTouched = (one: LocatedIncident): boolean => matchesFinding(search, found, one);
     const isFound = (finding: DescribedFinding): boolean =>
       matchesFinding(search, found, {
@@ -70,20 +65,29 @@ export class LocatedVerdict {
     };
   }
 
-  /** Converts the record's event references to positions in the explorer's columns. */
-  private findPositions(events: Iterable<EventRef>): readonly number[] {
+  /**
+   * Converts the record's event references to positions in the explorer's columns.
+   * @param hasCopies whether the same commands on other HSMs count too, unlike those beside a gap
+   */
+  private *locate(
+    owner: DescribedFinding | Routine,
+    listEvents: () => readonly EventRef[] | Routine['events'],
+    hasCopies: boolean,
+  ): Steps<void> {
+    if (this.positions.has(owner)) return;
     const { logs, events: columns } = this.facts;
-    return [...events].flatMap(
-      (event) => findRowPosition(logOf(event), rowOf(event), logs, columns) ?? [],
-    );
-  }
-
-  private *locateRoutine(routine: Routine): Steps<void> {
-    if (this.positions.has(routine)) return;
+    const events = listEvents();
     const positions: number[] = [];
-    const locate = (first: number, end: number): void =>
-      void positions.push(...this.findPositions(routine.events.subarray(first, end)));
-    yield* inBatches(0, routine.events.length, locate, eventsPerStep);
-    this.positions.set(routine, positions);
+    for (let first = 0; first < events.length; first += eventsPerStep) {
+      const batch = new Set(
+        [...events.slice(first, first + eventsPerStep)].flatMap(
+          (event) => findRowPosition(logOf(event), rowOf(event), logs, columns) ?? [],
+        ),
+      );
+      if (hasCopies) yield* addCopies(batch, columns);
+      for (const position of batch) positions.push(position);
+      yield;
+    }
+    this.positions.set(owner, positions);
   }
 }

@@ -60,9 +60,12 @@ export class ItemSearch {
 }
 
 /** Tests whether a user or key is on an HSM of the scope. One that no HSM is known to hold may be on any. */
-export function createScopeTest({ scope }: ExplorerFacts): (hsms: readonly string[]) => boolean {
-  return (hsms) =>
-    scope === undefined || hsms.length === 0 || hsms.some((hsm) => scope.streams.includes(hsm));
+export function createScopeTest({
+  scope,
+  events,
+}: ExplorerFacts): (hsms: readonly string[]) => boolean {
+  const isOwn = scope?.createHsmTest(events.kinds);
+  return (hsms) => isOwn === undefined || hsms.length === 0 || hsms.some(isOwn);
 }
 
 function conditionTest(wanted: TermCondition, { events }: ExplorerFacts): ItemTest | undefined {

@@ -60,9 +60,9 @@ export function chooseBanners(
 /** Whether an incident happened on an HSM of the scope. One about the whole cluster did not. */
 function isInScope(located: LocatedIncident, { scope, events }: ExplorerFacts): boolean {
   if (scope === undefined) return true;
-  const isOwn = (hsm = ''): boolean => scope.streams.includes(hsm);
+  const isOwn = (stream = ''): boolean => scope.streams.includes(stream);
   return located.events.length === 0
-    ? located.incident.hsms.some(isOwn)
+    ? located.incident.hsms.some(scope.createHsmTest(events.kinds))
     : located.events.some((position) => isOwn(events.kindAt(position)?.sourceName));
 }
 

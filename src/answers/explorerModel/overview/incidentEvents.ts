@@ -14,7 +14,7 @@ export interface MergedLogs {
 
 /** Where an incident is among the explorer's events. */
 export interface IncidentEvents {
-  /** The positions of its commands and its evidence, which may include a login of days before. */
+  /** The positions of its `events` and its evidence, which may include a login of days before. */
   readonly positions: readonly number[];
   /** The positions of its own events and their copies on other HSMs, without earlier evidence. */
   readonly events: readonly number[];
@@ -36,7 +36,7 @@ export function* locateIncidentEvents(
   const fromUsecs = steps
     .flatMap(({ event }) => times[positionOf(event) ?? -1] ?? [])
     .reduce((least, own) => (own > -Infinity ? Math.min(least, own) : least), timeUsecs);
-  const positions: number[] = [];
+  const earlier: number[] = [];
   const own = new Set<number>();
   /** The events on either side of a gap or a silence, whose copies say nothing about it. */
   const edges = new Set<number>();
@@ -45,18 +45,19 @@ export function* locateIncidentEvents(
     const cite = (event: EventRef | undefined): void => {
       const position = positionOf(event);
       if (position === undefined) return;
-      positions.push(position);
       // Keep earlier evidence only for a finding about a silence or a state, which has no other events.
       if (finding.isState || !(events.usecsAt(position) < fromUsecs)) kept.add(position);
+      else earlier.push(position);
     };
     yield* visitInSteps(finding.allEvents, cite, eventsPerStep);
   }
   yield* addCopies(own, events);
-  return { positions, events: distinct([...own, ...edges]), fromUsecs };
+  const all = distinct([...own, ...edges]);
+  return { positions: all.concat(earlier), events: all, fromUsecs };
 }
 
 /** Adds the other events of each event's action, except for the connections that precede a login. */
-function* addCopies(own: Set<number>, events: EventColumns): Steps<void> {
+export function* addCopies(own: Set<number>, events: EventColumns): Steps<void> {
   const { rootDistance, longestAction } = events.columns;
   const rootOf = (position: number): number => position - (rootDistance[position] ?? 0);
   const roots = new Set(Uint32Array.from(own, rootOf).sort());

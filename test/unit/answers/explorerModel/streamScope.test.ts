@@ -13,6 +13,7 @@ const { first, second, third } = hsmNames;
 
 /** A cluster in which only the first HSM has refused a password, seven times. */
 const cluster = smallCluster();
+cluster.pass(3 * 86_400); // keeps the setup, which every HSM logged, out of that incident
 for (let attempt = 0; attempt < 7; attempt++) cluster.tryPassword('payments_app', cluster.hsms[0]!);
 const logs = recordLogs(cluster.events);
 

@@ -3,31 +3,21 @@ import {
   type ExploredLog,
   toExploredLog,
 } from '../../../../../src/answers/explorerModel/exploredLog';
-import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
+import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { buildFindingsBadge } from '../../../../../src/answers/explorerModel/findings/findingsModel';
 import { leavesScope } from '../../../../../src/answers/explorerModel/incidentSearch';
 import { InventoryModel } from '../../../../../src/answers/explorerModel/inventory/inventoryModel';
 import type { GroupView } from '../../../../../src/answers/explorerModel/inventory/inventoryViewModel';
 import { parseSearchAction } from '../../../../../src/answers/explorerModel/overview/emptyState';
-import { StreamScope } from '../../../../../src/answers/explorerModel/streamScope';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { searchOfTime } from '../../../../../src/log/search/searchText';
 import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { clusterStory, recordLogs } from '../../../../fixtures/cluster/clusterStory';
 import { partialRollout } from '../../../../fixtures/cluster/partialRollout';
-import { textOf } from '../../../../fixtures/exploredCluster';
+import { exploredLogs, textOf } from '../../../../fixtures/exploredCluster';
 import { shownFindings } from '../../../../fixtures/shownFindings';
 import { knownClusters } from '../../../../fixtures/workloads/knownClusters';
-
-function explore(logs: readonly ExploredLog[], stream?: string): ExplorerModel {
-  const scope = stream === undefined ? undefined : new StreamScope([stream]);
-  const model = new ExplorerModel({ nowMs: () => Date.UTC(2027, 0), locale: 'en-GB' }, scope);
-  atOnce(model.setLogs(logs));
-  atOnce(model.replay());
-  atOnce(model.checkRules());
-  return model;
-}
 
 function numberIn(text: string, form = /(\d[\d,]*)/): number {
   return Number(form.exec(text)?.[1]?.replaceAll(',', ''));
@@ -182,8 +172,11 @@ function followAllLinks(
   more: readonly string[] = [],
 ): ReadonlySet<string> {
   const seen = new Set<string>();
-  const cluster = explore(logs);
-  for (const tab of [cluster, ...logs.slice(-maxStreams).map(({ name }) => explore(logs, name))]) {
+  const cluster = exploredLogs(logs);
+  for (const tab of [
+    cluster,
+    ...logs.slice(-maxStreams).map(({ name }) => exploredLogs(logs, name)),
+  ]) {
     const views = [new InventoryModel('users', tab), new InventoryModel('keys', tab)];
     for (const search of [...listSearches(cluster), ...more]) {
       const follower = new LinkFollower(tab, cluster, search, seen);
