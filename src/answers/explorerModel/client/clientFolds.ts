@@ -8,14 +8,15 @@ import type { TimeFormatter } from '../timeFormatter';
 import type { ClientTimeline } from './clientTimeline';
 import { findFoldLimitUsecs } from '../table/arrivals';
 import type { FoldOptions } from '../table/eventFolds';
+import { maxLinesCrossed } from '../table/failureReach';
 
 /** A failure that comes back within this many µs joins its line. */
 const maxPauseUsecs = 300e6;
 
 /**
  * The table lines for the client rows that a search finds, oldest first. The rows of one error, such as a stack trace,
- * are one line. Retries alternate between several messages, so a failure is folded with its repetitions even when other
- * rows lie between them.
+ * are one line. Retries alternate between several messages, so a failure is folded with its repetitions even when a few
+ * other rows lie between them.
  */
 export class ClientFolds {
   private constructor(
@@ -43,11 +44,15 @@ export class ClientFolds {
     const canFold = Uint8Array.from(samples, (line, kind) =>
       Number(!rows.isMixed[kind] && isFoldable(line)),
     );
-    const open = new Map<number, Repetition>();
+    const open = new Map<number, Repetition & { readonly line: number }>();
     const repeated = new Map<number, Repetition>();
     const faces = new Uint32Array(length);
     let day = { from: NaN, to: NaN };
     let count = 0;
+    /** The latest line that is neither a failure nor part of a retry. */
+    let lastPlainLine = -1;
+    const isInReach = (line: number, kind: number): boolean =>
+      rows.isFailed[kind] === 0 || line > lastPlainLine || count - 1 - line <= maxLinesCrossed;
 
     const joinsFold = (position: number, kind: number, time: number): boolean => {
       if (Number.isFinite(time) && !(time >= day.from && time < day.to)) {
@@ -55,12 +60,16 @@ export class ClientFolds {
         open.clear();
       }
       const fold = open.get(kind);
-      if (fold !== undefined && Math.abs(time - (times[fold.end] ?? 0)) <= maxPauseUsecs) {
+      if (
+        fold !== undefined &&
+        isInReach(fold.line, kind) &&
+        Math.abs(time - (times[fold.end] ?? 0)) <= maxPauseUsecs
+      ) {
         if (fold.count++ === 1) repeated.set(fold.representative, fold);
         fold.end = position;
         return true;
       }
-      open.set(kind, { representative: position, end: position, count: 1 });
+      open.set(kind, { representative: position, end: position, count: 1, line: count });
       return false;
     };
     yield* inBatches(0, length, (from, to) => {
@@ -68,6 +77,7 @@ export class ClientFolds {
         const position = order === 'newest' ? length - 1 - at : at;
         if (found[position] === 0) continue;
         const kind = kinds[position] ?? 0;
+        if (canFold[kind] === 0 && rows.isFailed[kind] === 0) lastPlainLine = count;
         if (canFold[kind] === 0 || !joinsFold(position, kind, times[position] ?? 0))
           faces[count++] = position;
       }

@@ -5,6 +5,7 @@ import { verbOf } from '../../../cluster/record/commands';
 import { hourUsecs } from '../../../log/time/units';
 import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
+import { FailureReach } from './failureReach';
 import type { MovedEvents } from './gatheredLines';
 import { isPrelude } from './foldSummary';
 
@@ -51,7 +52,7 @@ const equalMask = (one: number, other: number): number => ((one ^ other) - 1) >>
 
 /**
  * Finds where each table line starts, in batches. A line is one action, consecutive equal actions,
- * a failure that recurs between other events, or one user's routine work. The wrong password that
+ * a failure that recurs within a few lines, or one user's routine work. The wrong password that
  * locks a user gets its own line, and so does each share of a key, which may be with other users.
  */
 export class FoldBuilder {
@@ -76,6 +77,8 @@ export class FoldBuilder {
   /** By kind: 1 if it joins an earlier line even across other events. */
   private readonly joins: Uint8Array;
   private readonly isShare: Uint8Array;
+  private readonly isFailure: Uint8Array;
+  private readonly reach = new FailureReach();
   /** By `foldClass`: the latest line that such actions can join, its keys and the time of its last event. */
   private readonly openLine: Uint32Array;
   private readonly openKey: Uint32Array;
@@ -96,6 +99,9 @@ export class FoldBuilder {
     this.isSessionKey.set(events.keyHandles.isSessionKey);
     this.joins = Uint8Array.from(all, ({ facts, command }) =>
       Number(facts.ended === OutcomeCode.failure || command === 'connect'),
+    );
+    this.isFailure = Uint8Array.from(all, ({ facts }) =>
+      Number(facts.ended === OutcomeCode.failure),
     );
     this.isShare = Uint8Array.from(all, ({ facts }) =>
       Number(facts.ended === OutcomeCode.success && verbOf(facts.opcode ?? '') === 'share'),
@@ -149,8 +155,9 @@ export class FoldBuilder {
     this.lastTime = times[positions[end - 1] ?? 0] ?? 0;
     this.lastClass = isAlone ? -1 : foldClass;
     this.lastKey = key;
+    if (this.isFailure[kind] === 1) this.reach.noteFailure(start, end);
     if (joins[kind] === 1 && !isAlone && user === 0) {
-      if (!isSame) this.joinOrOpen(start, foldClass, key, time);
+      if (!isSame) this.joinOrOpen(start, kind, key, time);
       this.openKey[foldClass] = key;
       this.openTime[foldClass] = this.lastTime;
       return false;
@@ -208,12 +215,17 @@ export class FoldBuilder {
   }
 
   /** Adds the action at index `from` to an earlier line of equal actions, or starts one. */
-  private joinOrOpen(from: number, foldClass: number, key: number, time: number): void {
+  private joinOrOpen(from: number, kind: number, key: number, time: number): void {
+    const foldClass = this.foldClasses[kind] ?? 0;
+    const line = this.openLine[foldClass] ?? 0;
     if (
       this.openKey[foldClass] === key &&
-      time - (this.openTime[foldClass] ?? 0) <= maxPauseUsecs
+      time - (this.openTime[foldClass] ?? 0) <= maxPauseUsecs &&
+      (this.isFailure[kind] === 0 || this.reach.reaches(line, this.firsts[line] ?? 0, this.length))
     ) {
-      this.moved.push({ line: this.openLine[foldClass] ?? 0, from });
+      const moved = { line, from };
+      this.moved.push(moved);
+      this.reach.noteJoin(moved);
       return;
     }
     this.openLine[foldClass] = this.length;

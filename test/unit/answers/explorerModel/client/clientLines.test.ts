@@ -48,6 +48,22 @@ function followLink(model: ExplorerModel, link: string): string {
 }
 
 describe('client lines in the explorer', () => {
+  it('fold a failure across ten other lines, and no more', () => {
+    const cluster = smallCluster();
+    const countRows = (others: number): number => {
+      const lines = Array.from({ length: others + 2 }, (_, at) =>
+        clientRecord({
+          time: timeOf(cluster, at * 5),
+          ...(at > 0 && at <= others && { level: 'INFO', message: 'Working' }),
+        }),
+      );
+      const model = buildExplorer(cluster, lines);
+      atOnce(model.search('what:client'));
+      return eventLinesOf(model).length;
+    };
+    assert.deepEqual([countRows(10), countRows(11)], [10 + 1, 11 + 2]);
+  });
+
   it('are each shown once among the events, by time, in either order @slow', () => {
     const cluster = smallCluster();
     const events = shownTexts(exploredCluster(cluster));
