@@ -8,13 +8,13 @@ import { printable } from '../../../log/text/printable';
 import { type MsRange, msToUsecs, usecsToMs } from '../../../log/time/units';
 import type { HsmLane } from './laneLimit';
 import { toPlainText } from '../viewModel';
-import type { ReplayCommand } from '../../../log/reference/opcode';
+import { addTo } from '../../../log/collections/maps';
+import { markLabelOf, thinMarks } from './historyMarks';
 import type { Hsm } from '../../../cluster/record/tables/hsms';
 import { isOnHsm, type Lifetime } from '../../../cluster/record/tables/presence';
 import { categoryOf } from '../../../log/event/category';
 import type { Search } from '../../../log/search/search';
 import type { SearchSelection } from '../selection';
-import type { EventKind } from '../columns/eventKinds';
 import { EventSet } from '../columns/eventSet';
 import { type ExplorerFacts, unreadTimesOfHsm } from '../explorerFacts';
 import { spanSeveralClusters } from '../exploredLog';
@@ -79,7 +79,6 @@ export function buildHsmLanes(
     });
 }
 
-const maxMarks = 200;
 /** The categories that get a mark in a key's lanes. */
 const keyCategories: ReadonlySet<string | undefined> = new Set([
   'key',
@@ -87,23 +86,6 @@ const keyCategories: ReadonlySet<string | undefined> = new Set([
   'key export',
   'key import',
 ]);
-
-const labels: Readonly<Partial<Record<ReplayCommand, () => string>>> = {
-  'generate-key': () => l10n.t('created'),
-  'derive-key': () => l10n.t('derived'),
-  'import-key': () => l10n.t('imported'),
-  'change-key': () => l10n.t('changed'),
-  'destroy-key': () => l10n.t('deleted'),
-  'tombstone-key': () => l10n.t('deleted'),
-  'create-user': () => l10n.t('created'),
-  'change-password': () => l10n.t('new password'),
-  'delete-user': () => l10n.t('deleted'),
-};
-
-function labelOf(kind: EventKind): string | undefined {
-  if (kind.facts.ended !== OutcomeCode.success) return undefined;
-  return isExport(kind) ? l10n.t('exported') : labels[kind.command]?.();
-}
 
 /** A chart lane for each HSM that held a key or user: for how long, and what was done to it there. */
 export function* buildHistoryLanes(
@@ -130,7 +112,7 @@ export function* buildHistoryLanes(
   });
   const marked = new EventSet(0, events.length, found);
   yield* marked.keep(columns.kinds, isMarked);
-  for (const position of (yield* marked.positions()).subarray(0, maxMarks)) {
+  for (const position of yield* thinMarks(marked, events, span)) {
     const kind = events.kindAt(position);
     if (kind === undefined) continue;
     const time = columns.times[position] ?? NaN;
@@ -138,10 +120,10 @@ export function* buildHistoryLanes(
     const mark = {
       timeMs: usecsToMs(time),
       title: l10n.t('{0}: {1}', format.moment(events.usecsAt(position)), what),
-      label: labelOf(kind),
+      label: markLabelOf(kind),
       isWarning: kind.facts.ended === OutcomeCode.failure || isExport(kind),
     };
-    marks.set(kind.hsm, [...(marks.get(kind.hsm) ?? []), mark]);
+    addTo(marks, kind.hsm, mark);
   }
   return record.hsms.flatMap((hsm) => {
     const isGone = state.currentHsms?.includes(hsm.name) === false;

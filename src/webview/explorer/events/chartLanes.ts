@@ -27,12 +27,14 @@ function laneHeight(lanes: readonly Lane[]): number {
   return lanes.some(({ isLifetime }) => isLifetime) ? 16 : 12;
 }
 
-/** The labels of all marks, which share one row above the lanes. */
+/** The labels of all marks, which share one row above the lanes. The first of each word leads, so that repeats cannot crowd it out. */
 function labelsOf(lanes: readonly Lane[]): EventChart['ticks'] {
-  return lanes
+  const all = lanes
     .flatMap(({ marks }) => marks)
     .flatMap(({ timeMs, label }) => (label === undefined ? [] : { timeMs, label }))
     .sort((one, other) => one.timeMs - other.timeMs);
+  const firsts = new Map(all.toReversed().map((one) => [one.label, one]));
+  return [...new Set([...all.filter((one) => firsts.get(one.label) === one), ...all])];
 }
 
 export function lanesHeight(lanes: readonly Lane[]): number {
@@ -47,16 +49,18 @@ export function renderLanes(lanes: readonly Lane[], x: Scale, top: number): read
     ...renderLabelRow(labelsOf(lanes), x, top + 10, 'label'),
     ...lanes.map((lane, index) => {
       const y = first + index * step;
-      const marks = lane.marks.map(({ timeMs, title, isWarning }) =>
-        svgElement(
+      const marks = lane.marks.map(({ timeMs, title, label, isWarning }) => {
+        const isOrdinaryUse = lane.isLifetime === true && label === undefined && !isWarning;
+        const size = isOrdinaryUse ? 3 : 5;
+        return svgElement(
           'path',
           {
-            d: `M${x(timeMs)} ${y - 5}l5 5-5 5-5-5z`,
+            d: `M${x(timeMs)} ${y - size}l${size} ${size}-${size} ${size}-${size}-${size}z`,
             class: isWarning ? 'moment isWarning' : 'moment',
           },
           svgElement('title', {}, title),
-        ),
-      );
+        );
+      });
       return svgElement(
         'g',
         {},
@@ -105,19 +109,20 @@ function renderSpans(
   });
 }
 
-/** Draws as many texts as fit. Ticks start at their time; labels are centred on it. */
+/** Draws as many texts as fit, in their order. Ticks start at their time; labels are centred on it. */
 export function renderLabelRow(
   texts: EventChart['ticks'],
   x: Scale,
   y: number,
   look: 'tick' | 'label',
 ): readonly SVGElement[] {
-  let free = 0;
+  const taken: (readonly [from: number, to: number])[] = [];
   return texts.flatMap(({ timeMs, label }) => {
     const width = label.length * letterWidth;
     const start = Math.min(x(timeMs) - (look === 'label' ? width / 2 : 0), x(Infinity) - width);
-    if (start < free) return [];
-    free = start + width + 8;
+    const end = start + width + 8;
+    if (start < 0 || taken.some(([from, to]) => start < to && from < end)) return [];
+    taken.push([start, end]);
     return svgElement('text', { x: start, y, class: look }, label);
   });
 }
