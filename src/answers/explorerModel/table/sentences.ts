@@ -179,18 +179,25 @@ export function describeFold(context: SentenceContext, line: FoldSummary): RichT
 
 /** Describes mixed routine work, beginning with the command that `FoldSummary.rounds` counts. */
 function describeRoutine(commands: ReadonlySet<ReplayCommand>): string {
-  const creates = commands.has('generate-key') || commands.has('import-key');
+  const creates = commands.has('generate-key');
+  const imports = commands.has('import-key');
   const deletes = commands.has('destroy-key');
   if (commands.has('login')) {
     const ends =
       commands.has('logout') || commands.has('finalize') || commands.has('close-session');
     const logins = ends ? l10n.t('Logged in and out') : l10n.t('Logged in');
-    return creates || deletes ? l10n.t('{0}, used session keys', logins) : logins;
+    return creates || imports || deletes ? l10n.t('{0}, used session keys', logins) : logins;
   }
-  if (!creates && !deletes)
-    return commands.has('logout') ? l10n.t('Logged out') : l10n.t('Disconnected');
-  if (creates && deletes) return l10n.t('Created and deleted session keys');
-  return creates ? l10n.t('Created session keys') : l10n.t('Deleted session keys');
+  if (creates && imports)
+    return deletes
+      ? l10n.t('Created, imported and deleted session keys')
+      : l10n.t('Created and imported session keys');
+  if (imports)
+    return deletes ? l10n.t('Imported and deleted session keys') : l10n.t('Imported session keys');
+  if (creates)
+    return deletes ? l10n.t('Created and deleted session keys') : l10n.t('Created session keys');
+  if (deletes) return l10n.t('Deleted session keys');
+  return commands.has('logout') ? l10n.t('Logged out') : l10n.t('Disconnected');
 }
 
 /** `Login failed` */

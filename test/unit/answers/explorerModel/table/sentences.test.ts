@@ -20,6 +20,27 @@ function rowSentences(...lines: readonly string[]): readonly string[] {
 }
 
 describe("the explorer's rows", () => {
+  it('tell imported session keys from created ones in a fold', () => {
+    const foldOf = (...opcodes: readonly string[]) =>
+      rowSentences(
+        '0 a 1.1 LOGIN app',
+        '0 b 1.1 LOGIN app',
+        ...opcodes.flatMap((opcode, at) => [
+          `${4000 + at * 10} a 1.1 ${opcode} ${7 + at}`,
+          `${4005 + at * 10} a 1.1 DESTROY_OBJECT ${7 + at}`,
+        ]),
+        '9000 b 1.1 LOGOUT app',
+      )[1];
+    assert.equal(
+      foldOf('UNWRAP_KEY', 'UNWRAP_KEY', 'UNWRAP_KEY'),
+      'Imported and deleted session keys',
+    );
+    assert.equal(
+      foldOf('UNWRAP_KEY', 'GENERATE_KEY', 'UNWRAP_KEY'),
+      'Created, imported and deleted session keys',
+    );
+  });
+
   it('name the wrapping key of an export and an import, from their own session', () => {
     assert.deepEqual(
       rowSentences(
