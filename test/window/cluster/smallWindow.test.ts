@@ -22,6 +22,20 @@ describe('the explorer at 200 % zoom on a laptop, with the sidebar open', () => 
   const waitForThreeRows = (): Promise<void> =>
     until('three rows are in sight', async () => (await countRowsInSight()) >= 3);
 
+  it('has room for the text of a search beside the name of a stream', async () => {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('cluster-sampledemo2');
+    await explorer.open('hsm-c2pmvg5lsoa');
+    await explorer.waitForFindings();
+    await explorer.find('by:payments_app');
+    await window().page.setViewportSize({ width: 683, height: 384 });
+    await explorer.page.locator('.chart').waitFor({ state: 'hidden' });
+    await takePicture(window(), 'small-search');
+    const { width } = (await explorer.search.boundingBox())!;
+    assert.ok(width >= 80, `the search box is ${width} pixels wide`);
+    await waitForThreeRows();
+  });
+
   it('has three rows in sight, also above details that can be read', async () => {
     await window().showSideBar('CloudHSM');
     await explorer.open('cluster-sampledemo2');
