@@ -1,5 +1,5 @@
 import type { Steps } from '../../log/collections/slices';
-import type { Search } from '../../log/search/search';
+import { leavesOf, type Search } from '../../log/search/search';
 import { findClientRows } from './client/clientSelection';
 import { findMatchingEvents } from './columns/foundEvents';
 import type { ExplorerFacts } from './explorerFacts';
@@ -24,8 +24,16 @@ export function* countMatches(
 
 /** What a keystroke can wait for, in steps of at most about a millisecond. */
 const maxSteps = 160;
-/** A search tests all kinds in one step, which takes this many of them in that time. */
-const kindsPerStep = 1000;
+/** A search tests every kind against every term without a pause. This many tests take as long as a step. */
+const testsPerStep = 1000;
+
+/** A list, such as `user:a,b`, is one term for each value. */
+function countTerms({ terms }: Search): number {
+  return leavesOf(terms).reduce(
+    (sum, { wanted }) => sum + Math.max(1, 'values' in wanted ? wanted.values.length : 0),
+    0,
+  );
+}
 
 /** Counts several searches at once; undefined if that would hold up typing. */
 export function countIfQuick(
@@ -37,7 +45,8 @@ export function countIfQuick(
     for (const search of searches) all.push(yield* countMatches(search, facts));
     return all;
   })();
-  const forKinds = (searches.length * facts.events.kinds.all.length) / kindsPerStep;
+  const terms = searches.reduce((sum, search) => sum + countTerms(search), 0);
+  const forKinds = (terms * facts.events.kinds.all.length) / testsPerStep;
   for (let left = maxSteps - forKinds; left > 0; left--) {
     const step = steps.next();
     if (step.done === true) return step.value;
