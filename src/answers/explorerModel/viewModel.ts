@@ -120,8 +120,8 @@ export interface EventChart extends MsRange {
       readonly isWarning: boolean;
     }[];
   }[];
-  /** Screen reader text, by bar. */
-  readonly labels: readonly string[];
+  /** The time at which each bar starts, and then the end of the last. */
+  readonly edges: readonly string[];
 }
 
 /** A list of values to filter by. */

@@ -20,6 +20,8 @@ export function explorerStrings() {
     livePaused: l10n.t('Paused'),
     matters: l10n.t('What matters'),
     chart: l10n.t('Events over time'),
+    chartOneEvent: l10n.t('{0}: {1} event, {2} failed', '{0}', '{1}', '{2}'),
+    chartEvents: l10n.t('{0}: {1} events, {2} failed', '{0}', '{1}', '{2}'),
     chartHelp: l10n.t(
       'Left and Right move between bars. Hold Shift to select several, and press Enter to show only those.',
     ),

@@ -197,13 +197,17 @@ describe("the explorer's page in a browser of its own", () => {
     const x = (at: number): number => box.x + 40 + ((at + 0.5) * (box.width - 40)) / 96;
     await page.mouse.move(x(36), box.y + 20);
     await page.mouse.down();
+    await page.mouse.move(x(95), box.y + 20);
+    const total = 'bar 36 – bar 96: 93 events, 79 failed';
+    await page.locator('.chart .tip', { hasText: total }).waitFor();
+    assert.equal(await chart.getAttribute('aria-valuetext'), total);
     await page.mouse.move(x(37), box.y + 20, { steps: 3 });
     await page.mouse.up();
     await waitForMessage('range', { from: from + 36 * bar, to: from + 38 * bar });
     await page.mouse.move(1, 1);
     await chart.focus();
     await page.keyboard.press('End');
-    assert.equal(await chart.getAttribute('aria-valuetext'), '03:00, 84 events, 79 failed');
+    assert.equal(await chart.getAttribute('aria-valuetext'), '03:00: 84 events, 79 failed');
     await page.keyboard.press('Shift+ArrowLeft');
     await page.keyboard.press('Enter');
     await waitForMessage('range', { from: from + 94 * bar, to });

@@ -1,4 +1,3 @@
-import * as l10n from '@vscode/l10n';
 import { firstAtLeast } from '../../../log/collections/binarySearch';
 import type { Steps } from '../../../log/collections/slices';
 import { type MsRange, msToUsecs, type UsecsRange, usecsToMs } from '../../../log/time/units';
@@ -48,12 +47,12 @@ export function* buildBars(
   found: EventSet,
   foundClientRows: Uint8Array,
   { from, to }: MsRange,
-): Steps<Pick<EventChart, 'from' | 'to' | 'events' | 'failed' | 'labels' | 'ticks'>> {
+): Steps<Pick<EventChart, 'from' | 'to' | 'events' | 'failed' | 'edges' | 'ticks'>> {
   const timeOf = (bar: number): number => from + ((to - from) * bar) / barCount;
   const positionAt = (ms: number): number => all.positionAt(msToUsecs(ms));
   const events: number[] = [];
   const failed: number[] = [];
-  const labels: string[] = [];
+  const edges = [format.moment(msToUsecs(from))];
   const failedPositions = found.filter(counts.failures);
   let next = positionAt(from);
   for (let bar = 0; bar < barCount; bar++) {
@@ -71,14 +70,7 @@ export function* buildBars(
     if (bar % barsPerStep === 0) yield;
     events.push(count);
     failed.push(failures);
-    labels.push(
-      l10n.t(
-        '{0}: {1} events, {2} failed',
-        format.moment(msToUsecs(timeOf(bar))),
-        format.count(count),
-        format.count(failures),
-      ),
-    );
+    edges.push(format.moment(msToUsecs(timeOf(bar + 1))));
   }
-  return { from, to, events, failed, labels, ticks: chooseTimeTicks(from, to, format) };
+  return { from, to, events, failed, edges, ticks: chooseTimeTicks(from, to, format) };
 }

@@ -1,5 +1,12 @@
 import type { EventChart } from '../../../answers/explorerModel/viewModel';
-import { element, formatPageCount, makeSlider, placeTip, setSlider } from '../../rendering';
+import {
+  element,
+  fillPlaceholders,
+  formatPageCount,
+  makeSlider,
+  placeTip,
+  setSlider,
+} from '../../rendering';
 import { hatchPattern, renderLanes, lanesHeight, namesWidth, renderLabelRow } from './chartLanes';
 import { svgElement } from '../icon';
 import type { ExplorerStrings } from '../messages';
@@ -201,17 +208,31 @@ export class HistogramView {
     this.cursor = bar;
     this.setAriaValue();
     this.draw();
-    const { chosen, chart } = this;
-    if (chosen === undefined || chart === undefined) return;
-    const labels = [chart.labels[chosen.from], chart.labels[chosen.to]];
-    this.tip.textContent = [...new Set(labels)].filter((label) => label !== undefined).join(' – ');
+    this.tip.textContent = this.describeChosen();
     this.tip.hidden = this.tip.textContent === '';
     placeTip(this.tip, this.left + (bar + 0.5) * this.barWidth, this.width, 20);
   }
 
   private setAriaValue(): void {
     const at = this.cursor ?? 0;
-    setSlider(this.slider, at, this.chart?.events.length ?? 0, this.chart?.labels[at] ?? '');
+    setSlider(this.slider, at, this.chart?.events.length ?? 0, this.describeChosen());
+  }
+
+  /** The time and the totals of the chosen bars, or else of the first. */
+  private describeChosen(): string {
+    if (this.chart === undefined) return '';
+    const { edges, events, failed } = this.chart;
+    const { from, to } = this.chosen ?? { from: 0, to: 0 };
+    const sum = (counts: readonly number[]): number =>
+      counts.slice(from, to + 1).reduce((total, count) => total + count, 0);
+    const times = from === to ? [edges[from]] : [edges[from], edges[to + 1]];
+    const { chartOneEvent, chartEvents } = this.host.strings;
+    return fillPlaceholders(
+      sum(events) === 1 ? chartOneEvent : chartEvents,
+      [...new Set(times)].join(' – '),
+      formatPageCount(sum(events)),
+      formatPageCount(sum(failed)),
+    );
   }
 
   private handleKey({ key, shiftKey }: KeyboardEvent): boolean {
