@@ -58,6 +58,33 @@ describe('the tab of a raw stream', () => {
     await status('Open older events').waitFor({ state: 'hidden' });
   });
 
+  it('offers older events if the fetched ones have no earlier failure, and goes to one there', async () => {
+    const usecs = someTimeUsecs - 4_000_000n;
+    const message = loginOf('early_bird', { usecs, response: refusal });
+    endpoint.store.seed('/aws/cloudhsm/cluster-abcdefghij3', 'hsm-abcdefghij3', [
+      { message, timestamp: Number(usecs / 1000n) },
+    ]);
+    await openStream();
+    await window().goToLine(40);
+    await window().runCommand('CloudHSM: Go to Previous Failure');
+    await window().notification('No earlier failure among the fetched events');
+    await takePicture(window(), 'stream-offer');
+    await window().page.getByRole('button', { name: 'Fetch Older Events' }).click();
+    await status('Failure 1 of 11').waitFor();
+  });
+
+  it('fetches older events to go to a time before the fetched ones', async () => {
+    await openStream();
+    await window().runCommand('CloudHSM: Go to Event by Time…');
+    const prompt = window().page.locator('.quick-input-widget', { hasText: 'Go to Event by Time' });
+    await prompt.getByText('Shown here').waitFor();
+    await window().page.keyboard.insertText(String(stored[5]!.timestamp));
+    await prompt.getByText('Enter fetches older events').waitFor();
+    await window().page.keyboard.press('Enter');
+    const linesPerEvent = stored[0]!.message.trimEnd().split('\n').length + 1;
+    await status(`Ln ${5 * linesPerEvent + 1},`).waitFor();
+  });
+
   it('offers older events and warns of an incomplete fetch without any lens', async () => {
     await changeSettings(window(), { ...settings(), 'editor.codeLens': false });
     await openStream();

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import {
   type SequenceQuery,
   hasFailed,
-  type VisibleEvents,
+  VisibleEvents,
 } from '../../../answers/decoded/visibleEvents';
 import { searchOfTime } from '../../../log/search/searchText';
 import { type EventSubject, findSubjectAt } from '../../../cluster/subjects/eventSubject';
@@ -11,12 +11,14 @@ import { isoMicroseconds } from '../../../log/time/moments';
 import { ambiguousTimeMessage } from '../../../log/time/ambiguousTimes';
 import { parsePastedUsecs, type TimeContext } from '../../../log/time/timeInput';
 import { HumanError } from '../../../sources/humanError';
-import { getActiveLog, requireSelection } from '../activeLog';
-import type { CommandFactory } from '../context';
+import { type ActiveLog, getActiveLog, requireSelection } from '../activeLog';
+import type { CommandContext, CommandFactory } from '../context';
 import { formatHex } from '../../../log/text/exactNumber';
 import { askText } from '../../ui/prompts';
 import { withTime } from '../../../log/search/searchEdits';
 import { minuteUsecs, msToUsecs } from '../../../log/time/units';
+import { showStatusNote } from '../../ui/statusNote';
+import { canFetchOlder, fetchUntilReached, goToOrOffer } from './unfetchedEvents';
 
 type Kind = EventSubject['kind'];
 
@@ -32,24 +34,24 @@ export const goToPreviousOfSession = createGoToRelated('session', 'previous');
 /** The lens and the status bar pass `wraps`: a click should lead somewhere, even after the last failure. */
 function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
   return (context) => async (options?: { readonly wraps?: boolean }) => {
-    const { events, at, offset, show } = await getActiveLog(context);
-    // From the very start of a raw log, its first event is still ahead.
-    const from = offset === 0 ? -1 : at;
-    const target =
-      events.findNeighbour(from, direction, hasFailed) ??
-      (options?.wraps === true ? events.findNeighbour(-1, direction, hasFailed) : undefined);
-    if (target !== undefined) show(target, 'response');
-    else if (direction === 'next') showStatus(vscode.l10n.t('No later failure.'));
-    else showStatus(vscode.l10n.t('No earlier failure.'));
+    const reach = ({ events, at, offset, show }: ActiveLog): boolean => {
+      // From the very start of a raw log, its first event is still ahead.
+      const from = offset === 0 ? -1 : at;
+      const target =
+        events.findNeighbour(from, direction, hasFailed) ??
+        (options?.wraps === true ? events.findNeighbour(-1, direction, hasFailed) : undefined);
+      if (target !== undefined) show(target, 'response');
+      return target !== undefined;
+    };
+    const mayBeOlder = direction === 'previous';
+    const absence = mayBeOlder
+      ? vscode.l10n.t('No earlier failure')
+      : vscode.l10n.t('No later failure');
+    goToOrOffer(context, await getActiveLog(context), { reach, mayBeOlder, absence });
     // A click in the status bar takes the focus, which the keys of this command need.
     if (options?.wraps === true)
       await vscode.commands.executeCommand('workbench.action.focusActiveEditorGroup');
   };
-}
-
-/** Having nowhere to go is not an error, so it only shows in the status bar. */
-function showStatus(sentence: string): void {
-  vscode.window.setStatusBarMessage(`$(info) ${sentence}`, 5000);
 }
 
 /** Goes to the next or previous event shown for the key, user or session at the cursor. */
@@ -61,10 +63,11 @@ function createGoToRelated(kind: Kind, direction: 'next' | 'previous'): CommandF
       | undefined;
     return async () => {
       requireSelection(context);
-      const { events, at, offset, show } = await getActiveLog(context);
+      const active = await getActiveLog(context);
+      const { events, at, offset } = active;
       const event = events.at(at);
       if (event === undefined) {
-        showStatus(vscode.l10n.t('Put the cursor on an event first.'));
+        showStatusNote([vscode.l10n.t('Put the cursor on an event first.')]);
         return;
       }
       const { auditLog: log, row } = event;
@@ -76,17 +79,23 @@ function createGoToRelated(kind: Kind, direction: 'next' | 'previous'): CommandF
             ? last.subject
             : events.subject(event, kind);
       if (subject === undefined) {
-        showStatus(noSubjectMessages[kind]());
+        showStatusNote([noSubjectMessages[kind]()]);
         return;
       }
-      const target = events.findNeighbour(at, direction, events.matchSubject(subject, event.log));
-      const reached = target === undefined ? undefined : events.at(target);
-      if (target === undefined || reached === undefined) {
-        showStatus(direction === 'next' ? noLaterMessages[kind]() : noEarlierMessages[kind]());
-        return;
-      }
-      last = { log: reached.auditLog, row: reached.row, subject };
-      show(target);
+      const reach = ({ events: shown, at: from, show }: ActiveLog): boolean => {
+        // A session is known by a row, which moves when older events are added.
+        const wanted =
+          subject.kind === 'session' ? { ...subject, row: shown.at(from)?.row ?? row } : subject;
+        const target = shown.findNeighbour(from, direction, shown.matchSubject(wanted, event.log));
+        const reached = target === undefined ? undefined : shown.at(target);
+        if (target === undefined || reached === undefined) return false;
+        last = { log: reached.auditLog, row: reached.row, subject: wanted };
+        show(target);
+        return true;
+      };
+      const mayBeOlder = direction === 'previous';
+      const absence = (mayBeOlder ? noEarlierMessages : noLaterMessages)[kind]();
+      goToOrOffer(context, active, { reach, mayBeOlder, absence });
     };
   };
 }
@@ -98,20 +107,21 @@ const noSubjectMessages: Readonly<Record<Kind, () => string>> = {
 };
 
 const noLaterMessages: Readonly<Record<Kind, () => string>> = {
-  key: () => vscode.l10n.t('No later event on this key.'),
-  user: () => vscode.l10n.t('No later event names this user.'),
-  session: () => vscode.l10n.t('No later event in this session (inferred).'),
+  key: () => vscode.l10n.t('No later event on this key'),
+  user: () => vscode.l10n.t('No later event names this user'),
+  session: () => vscode.l10n.t('No later event in this session (inferred)'),
 };
 
 const noEarlierMessages: Readonly<Record<Kind, () => string>> = {
-  key: () => vscode.l10n.t('No earlier event on this key.'),
-  user: () => vscode.l10n.t('No earlier event names this user.'),
-  session: () => vscode.l10n.t('No earlier event in this session (inferred).'),
+  key: () => vscode.l10n.t('No earlier event on this key'),
+  user: () => vscode.l10n.t('No earlier event names this user'),
+  session: () => vscode.l10n.t('No earlier event in this session (inferred)'),
 };
 
 /** Asks for a sequence number: `0x1d`, `29`, or `0xe8:0x1d` with the reboot counter. */
 export const goToSequence: CommandFactory = (context) => async () => {
-  const { events, at, show } = await getActiveLog(context);
+  const active = await getActiveLog(context);
+  const { events, at } = active;
   const here = events.at(at);
   const typed = await askText({
     title: vscode.l10n.t('Go to Event by Sequence Number'),
@@ -122,14 +132,26 @@ export const goToSequence: CommandFactory = (context) => async () => {
     validateInput: (text) => {
       const asked = parseSequence(text);
       if (asked === undefined) return vscode.l10n.t('Type a number such as 0x1d or 29.');
-      return events.findBySequence(asked, at) === undefined
-        ? vscode.l10n.t('No event that is shown here has this sequence number.')
-        : undefined;
+      if (events.findBySequence(asked, at) !== undefined) return undefined;
+      if (!canFetchOlder(context, active))
+        return vscode.l10n.t('No event that is shown here has this sequence number.');
+      return {
+        message: vscode.l10n.t(
+          'No fetched event has this sequence number. Enter fetches older events.',
+        ),
+        severity: vscode.InputBoxValidationSeverity.Info,
+      };
     },
   });
   const asked = typed === undefined ? undefined : parseSequence(typed);
-  const found = asked === undefined ? undefined : events.findBySequence(asked, at);
-  if (found !== undefined) show(found);
+  if (asked === undefined) return;
+  const reach = (log: ActiveLog): boolean => {
+    const found = log.events.findBySequence(asked, log.at);
+    if (found !== undefined) log.show(found);
+    return found !== undefined;
+  };
+  const absence = vscode.l10n.t('No event has this sequence number');
+  await fetchUntilReached(context, active, { reach, mayBeOlder: true, absence });
 };
 
 function parseSequence(text: string): SequenceQuery | undefined {
@@ -144,7 +166,8 @@ function parseSequence(text: string): SequenceQuery | undefined {
 
 /** Asks for a time and goes to the first event shown at or after it. */
 export const goToTime: CommandFactory = (context) => async () => {
-  const { events, at, show } = await getActiveLog(context);
+  const active = await getActiveLog(context);
+  const { events, at } = active;
   const ends = events.findTimeEnds();
   if (ends === undefined) {
     throw new HumanError(vscode.l10n.t('No event here has a time. Choose one by its line.'));
@@ -166,18 +189,43 @@ export const goToTime: CommandFactory = (context) => async () => {
   const typed = await askForTime(times, (usecs) =>
     isUnread(usecs)
       ? vscode.l10n.t('not read yet; Enter fetches ten minutes from this time')
-      : describeDestination(events, usecs),
+      : describeDestination(context, active, usecs),
   );
   if (typed === undefined) return;
-  if (!isUnread(typed)) show(events.findByTime(typed) ?? last);
+  const reach = (log: ActiveLog): boolean => {
+    if (isBeforeFetched(context, log, typed)) return false;
+    log.show(log.events.findByTime(typed) ?? last);
+    return true;
+  };
+  const absence = vscode.l10n.t('No event is as old as {0}', isoTime(typed));
+  if (!isUnread(typed))
+    await fetchUntilReached(context, active, { reach, mayBeOlder: true, absence });
   else
     tab?.request({
       search: withTime(tab.typedText, searchOfTime({ from: typed, to: typed + 10 * minuteUsecs })),
     });
 };
 
+/** Whether a stream of the tab may have events from this time on that precede its fetched ones. */
+function isBeforeFetched({ streams }: CommandContext, { logs }: ActiveLog, usecs: number): boolean {
+  return logs.some(({ source, log, isExplored }) => {
+    const fetched = isExplored === true ? undefined : streams.get(source);
+    if (fetched?.hasOlder !== true) return false;
+    const { range } = fetched.address;
+    if (range !== undefined) return usecs < msToUsecs(range.from);
+    const own = new VisibleEvents([log]);
+    const [first] = own.findTimeEnds() ?? [];
+    return first === undefined || usecs < own.usecsOf(first);
+  });
+}
+
 /** Previews where Enter would go. */
-function describeDestination(events: VisibleEvents, usecs: number): string {
+function describeDestination(context: CommandContext, log: ActiveLog, usecs: number): string {
+  if (isBeforeFetched(context, log, usecs))
+    return canFetchOlder(context, log)
+      ? vscode.l10n.t('before the fetched events; Enter fetches older events')
+      : vscode.l10n.t('before the time range of this tab');
+  const { events } = log;
   const entry = events.findByTime(usecs);
   return entry === undefined
     ? vscode.l10n.t('after the last event that is shown here')

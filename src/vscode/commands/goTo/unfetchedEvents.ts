@@ -1,0 +1,102 @@
+/** A raw stream's tab has only part of its stream, so an event that is not there may still exist. */
+import * as vscode from 'vscode';
+import { withoutLinks } from '../../../log/text/withoutLinks';
+import { formatErrorForLog } from '../../../sources/errorText';
+import { streamUri } from '../../addresses/streamAddress';
+import { executeCommand } from '../../platform/commandIds';
+import type { FetchedLog } from '../../streams/fetchedLog';
+import { showStatusNote } from '../../ui/statusNote';
+import { type ActiveLog, getActiveLog } from '../activeLog';
+import type { CommandContext } from '../context';
+import { withErrorReporting } from '../errorReporting';
+import { openOlderEvents } from '../streams';
+
+/** The event that a command looks for. */
+export interface Destination {
+  /** Whether it may lie before the first event of the tab. */
+  readonly mayBeOlder: boolean;
+  /** What to say if there is none, without a full stop: `No earlier failure`. */
+  readonly absence: string;
+  /** Moves the cursor to it. False if the log does not have it. */
+  readonly reach: (log: ActiveLog) => boolean;
+}
+
+/** One click fetches at most this many pages, of up to 1 MB each. */
+const maxPages = 10;
+
+function listFetchedLogs(
+  { streams }: CommandContext,
+  { address }: ActiveLog,
+): readonly FetchedLog[] {
+  return address.sources.flatMap((uri) => streams.get(uri) ?? []);
+}
+
+export function canFetchOlder(context: CommandContext, log: ActiveLog): boolean {
+  return listFetchedLogs(context, log).some(({ hasOlder, isRange }) => hasOlder && !isRange);
+}
+
+/** Goes to an event. If the tab has none, says what it has not fetched, and offers that. */
+export function goToOrOffer(
+  context: CommandContext,
+  log: ActiveLog,
+  destination: Destination,
+): void {
+  if (destination.reach(log)) return;
+  const { t } = vscode.l10n;
+  const { absence, mayBeOlder } = destination;
+  const editor = vscode.window.activeTextEditor;
+  const fetched = listFetchedLogs(context, log);
+  const missing = fetched.find((one) => one.missing !== undefined)?.missing;
+  const range = fetched.find(({ isRange }) => isRange);
+  const offer = (sentence: string, button: string, run: () => Thenable<unknown>): void => {
+    const accept = withErrorReporting(
+      async () => {
+        if (editor !== undefined)
+          await vscode.window.showTextDocument(editor.document, editor.viewColumn);
+        await run();
+      },
+      (error) => context.log.error(formatErrorForLog(error)),
+    );
+    // The command does not wait, because a notification may never be answered.
+    void vscode.window
+      .showInformationMessage(withoutLinks(sentence), button)
+      .then((chosen) => (chosen === undefined ? undefined : accept()));
+  };
+  if (missing !== undefined) {
+    offer(
+      t('{0} among the fetched events. {1}', absence, missing),
+      t('Fetch What Is Missing'),
+      () => executeCommand('cloudhsm.openNewerEvents'),
+    );
+  } else if (range !== undefined) {
+    const { connection, logGroup, stream } = range.address;
+    offer(
+      t('{0} in this tab, which has only a time range of its stream.', absence),
+      t('Open Stream Decoded'),
+      () => executeCommand('cloudhsm.explore', streamUri({ connection, logGroup, stream })),
+    );
+  } else if (mayBeOlder && canFetchOlder(context, log)) {
+    offer(
+      t('{0} among the fetched events. The stream may have older ones.', absence),
+      t('Fetch Older Events'),
+      async () => fetchUntilReached(context, await getActiveLog(context), destination),
+    );
+  } else showStatusNote([`${absence}.`]);
+}
+
+/** Goes to an event, and first adds older events to the active tab until it has that one. */
+export async function fetchUntilReached(
+  context: CommandContext,
+  active: ActiveLog,
+  destination: Destination,
+): Promise<void> {
+  const document = vscode.window.activeTextEditor?.document;
+  let log = active;
+  for (let pages = 0; pages < maxPages && canFetchOlder(context, log); pages++) {
+    if (destination.reach(log)) return;
+    await openOlderEvents(context)();
+    if (vscode.window.activeTextEditor?.document !== document) return;
+    log = await getActiveLog(context);
+  }
+  goToOrOffer(context, log, destination);
+}
