@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { ConfigValue } from './platform/configValue';
 import { explorerIncludes } from './addresses/explorerAddress';
-import { liveTailScheme, rangeScheme, searchScheme } from './addresses/schemes';
+import { rangeScheme, searchScheme } from './addresses/schemes';
 import { AuditHover } from './hovers/auditHover';
 import { DecodedColours } from './editor/colours/decodedColours';
 import { DecodedHover } from './hovers/decodedHover';
@@ -74,10 +74,7 @@ function registerRawLogFeatures(workbench: Workbench): vscode.Disposable {
   const hints = new InlayHints(audit, hintSetting, labels);
   const fetched = (uri: vscode.Uri) => streams.get(uri);
   const lenses = new RawLogLenses(fetched, streams.onDidChange);
-  const failureLens = new FailureLens(
-    audit,
-    (uri) => uri.scheme === liveTailScheme || fetched(uri) !== undefined,
-  );
+  const failureLens = new FailureLens(audit, (uri) => fetched(uri) !== undefined);
   const hover = withEmbeddedHovers(new AuditHover(audit, locale, labels), locale);
   const colours = new ViewportColours(audit);
   return vscode.Disposable.from(

@@ -88,9 +88,7 @@ export class LanguageDetection implements vscode.Disposable {
     const before = this.languages.get(key) ?? document.languageId;
     const isChoice =
       before !== document.languageId && (isOwnLanguage(before) || logName.test(document.uri.path));
-    // The AWS Toolkit empties its tab and sets the language for each new session.
-    const isNewTail = document.uri.scheme === liveTailScheme && document.lineCount === 1;
-    if (isOwnLanguage(document.languageId) || isNewTail) this.setChosen(key, false);
+    if (isOwnLanguage(document.languageId)) this.setChosen(key, false);
     else if (isChoice && !isAssociated(document)) this.setChosen(key, true);
   }
 
@@ -106,7 +104,10 @@ export class LanguageDetection implements vscode.Disposable {
     if ((!mayBeLog && !hasClue) || !this.host.enabled.valueFor(document.uri)) return;
     const language =
       mayBeLog && !isAssociated(document) ? await detectLanguage(document, text) : undefined;
-    if (language !== undefined && !isAssignedByName(document))
+    // The AWS Toolkit offers to stop and to clear its Live Tail only in the language that it has set.
+    if (language !== undefined && document.uri.scheme === liveTailScheme)
+      this.host.onEvents(document.uri);
+    else if (language !== undefined && !isAssignedByName(document))
       await vscode.languages.setTextDocumentLanguage(document, language);
     else if (hasClue && (await loadTextKind()).holdsEvents(text)) this.host.onEvents(document.uri);
   }

@@ -9,7 +9,7 @@ import { isWrapped } from './reading/rawLines';
 
 /** The lens `422 events · 76 failed`, which goes to the next failure. */
 export class FailureLens implements vscode.CodeLensProvider {
-  /** @param isStream a stream or tail is scrolled to its end, so it has the lens there too */
+  /** @param isStream a stream is scrolled to its end, so it has the lens there too */
   constructor(
     private readonly documents: AuditDocuments,
     private readonly isStream: (uri: vscode.Uri) => boolean,

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { knownNameAt } from '../../log/embedded/eventClue';
+import { liveTailScheme } from '../addresses/schemes';
 import { type DocumentPiece, findEventPiece } from '../editor/reading/documentPieces';
 import {
   auditLanguage,
@@ -43,7 +44,8 @@ export class ForeignDocumentHover implements vscode.HoverProvider {
   ): Promise<vscode.Hover | undefined> {
     if ([auditLanguage, decodedLanguage].includes(document.languageId)) return undefined;
     const piece = findEventPiece(document, position);
-    if (piece === undefined || !this.enabled.valueFor(document.uri)) return undefined;
+    if (piece === undefined) return this.explainTailedClientLine(document, position);
+    if (!this.enabled.valueFor(document.uri)) return undefined;
     const name = knownNameAt(piece.text, piece.start);
     // The hover of a client's line explains its response, but not its opcode.
     if (document.languageId === clientLanguage && name?.startsWith('CN_') !== true)
@@ -54,6 +56,17 @@ export class ForeignDocumentHover implements vscode.HoverProvider {
     if (isEvent && document.offsetAt(position) > detectionLength && mayHoldEvents(document))
       this.add(document.uri);
     return hover;
+  }
+
+  /** A client log gets our language, and its hovers with that, except in the AWS Toolkit's Live Tail. */
+  private async explainTailedClientLine(
+    document: vscode.TextDocument,
+    position: vscode.Position,
+  ): Promise<vscode.Hover | undefined> {
+    const { uri } = document;
+    if (uri.scheme !== liveTailScheme || !this.known.has(uri.toString())) return undefined;
+    const { ClientHover } = await import(/* webpackChunkName: "client" */ './clientHover.js');
+    return new ClientHover().provideHover(document, position);
   }
 
   /** Sets the context key for the menus. It holds URIs, not strings: a remote window gives files another scheme. */

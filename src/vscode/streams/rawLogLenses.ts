@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { liveTailScheme } from '../addresses/schemes';
 import { plainLabel } from '../ui/plainLabel';
 import { commandLink, type CommandId } from '../platform/commandIds';
 import { clusterFindingsLink } from './clusterFindingsLink';
@@ -39,8 +38,6 @@ export class RawLogLenses implements vscode.CodeLensProvider {
     const at = (line: number, ...commands: readonly vscode.Command[]): vscode.CodeLens[] =>
       commands.map((command) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
     const decode = link(`$(table) ${vscode.l10n.t('Open log decoded')}`, 'cloudhsm.openDecoded');
-    if (uri.scheme === liveTailScheme)
-      return [...at(0, decode), ...at(lineCount - 1, decode, stopTailingLink(document))];
     const stream = this.fetched(uri);
     if (stream === undefined) return at(0, decode);
     const { missing, isRange, hasOlder, eventCount } = stream;
@@ -65,18 +62,6 @@ export class RawLogLenses implements vscode.CodeLensProvider {
       ...at(lineCount - 1, ...older, newer, ...views),
     ];
   }
-}
-
-/**
- * The AWS Toolkit shows its own lens only in the language `log`, and the session is billed until it stops.
- * Source: aws/aws-toolkit-vscode, packages/core/src/awsService/cloudWatchLogs/activation.ts.
- */
-function stopTailingLink(document: vscode.TextDocument): vscode.Command {
-  return {
-    title: `$(debug-stop) ${vscode.l10n.t('Stop tailing')}`,
-    command: 'aws.cwl.stopTailingLogGroup',
-    arguments: [document, 'codeLens'],
-  };
 }
 
 /** The label of a log that has no older events to fetch. */

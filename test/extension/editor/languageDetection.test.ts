@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { LanguageDetection } from '../../../src/vscode/editor/languageDetection';
+import { clientRecord } from '../../fixtures/clientLines';
 import { auditLog, auditText } from '../auditTexts';
 import {
   activateExtension,
@@ -128,7 +129,7 @@ describe('the language of a file', () => {
     after(() => void vscode.Disposable.from(...providers).dispose());
 
     /** Does what the AWS Toolkit does for each Live Tail session. */
-    async function startTail(scheme: string): Promise<vscode.TextDocument> {
+    async function startTail(scheme: string, text = tailed): Promise<vscode.TextDocument> {
       const uri = vscode.Uri.parse(`${scheme}:us-east-1:/aws/cloudhsm/cluster-abcdefghij2:all`);
       const document = await vscode.workspace.openTextDocument(uri);
       const clear = new vscode.WorkspaceEdit();
@@ -136,23 +137,37 @@ describe('the language of a file', () => {
       await vscode.workspace.applyEdit(clear);
       await vscode.window.showTextDocument(document);
       await vscode.languages.setTextDocumentLanguage(document, 'log');
-      await paste(document, tailed);
+      await paste(document, text);
       return document;
     }
 
-    it('is detected in each Live Tail of the AWS Toolkit, which can be decoded and stopped', async () => {
-      await waitForAuditLanguage(await startTail('aws-cwl-lt'));
-      const document = await startTail('aws-cwl-lt');
-      await waitForAuditLanguage(document);
-      await waitForLanguageFeatures();
-      const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(
-        'vscode.executeCodeLensProvider',
+    async function hasHoverAt(document: vscode.TextDocument, text: string): Promise<boolean> {
+      const position = document.positionAt(document.getText().indexOf(text) + 1);
+      const hovers = await vscode.commands.executeCommand<vscode.Hover[]>(
+        'vscode.executeHoverProvider',
         document.uri,
+        position,
       );
+      return hovers.length === 1;
+    }
+
+    it('stays that of the AWS Toolkit in a Live Tail of client lines, which have hovers', async () => {
+      const document = await startTail('aws-cwl-lt', `03:12:07\t${clientRecord()}\n`.repeat(3));
+      await until('the line has a hover', () => hasHoverAt(document, 'returning'));
+      assert.equal(document.languageId, 'log');
+    });
+
+    it('stays that of the AWS Toolkit in a Live Tail of events, which have hovers and can be decoded', async () => {
+      await waitForLanguageFeatures();
+      const document = await startTail('aws-cwl-lt');
+      for (const text of ['CN_LOGIN', 'Reboot counter', 'usecs:'])
+        assert.ok(await hasHoverAt(document, text), text);
+      await assertLanguageStays(document, 'log');
       assert.deepEqual(
-        lenses.filter(({ range }) => range.start.line > 0).map(({ command }) => command?.title),
-        ['2 events · none failed', '$(table) Open log decoded', '$(debug-stop) Stop tailing'],
+        await vscode.commands.executeCommand('vscode.executeCodeLensProvider', document.uri),
+        [],
       );
+      assert.deepEqual(vscode.languages.getDiagnostics(document.uri), []);
       const decoded = await vscode.workspace.openTextDocument(decodedUri(document.uri));
       assert.equal(decoded.getText().match(/^.*payments_app/gm)?.length, 2);
     });
