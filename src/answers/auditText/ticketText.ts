@@ -4,7 +4,7 @@ import type { Verdict } from '../../cluster/findings/verdict';
 import type { Incident } from '../../cluster/findings/wording/incident';
 import type { Steps } from '../../log/collections/slices';
 import { printable } from '../../log/text/printable';
-import { defang } from '../../log/text/withoutLinks';
+import { defang } from '../../log/text/defangedText';
 import { type ClusterIdentity, formatNamedCluster } from '../../sources/model/logGroup';
 import { clustersOf } from '../input/namedLog';
 import type { LogSet } from '../logSet/logSet';
