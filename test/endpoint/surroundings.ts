@@ -29,6 +29,7 @@ export interface StoredCluster {
   readonly Mode?: string;
   readonly CreateTimestamp: Date;
   readonly VpcId?: string;
+  readonly TagList?: readonly { readonly Key: string; readonly Value: string }[];
   readonly BackupRetentionPolicy?: { readonly Type: string; readonly Value: string };
   readonly Hsms: readonly {
     readonly HsmId: string;

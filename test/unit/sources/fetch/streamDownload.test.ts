@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import { downloadToFile } from '../../../../src/sources/fetch/streamDownload';
+import { HumanError } from '../../../../src/sources/humanError';
+import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
+import { labEntries, labHsm } from '../../../fixtures/labStreams';
+import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { MemorySource } from './memorySource';
+
+describe('downloading a stream', () => {
+  const stream = { cluster: clusterFromLogGroup('/aws/cloudhsm/cluster-a'), name: labHsm(1) };
+  const entries = labEntries(Date.UTC(2026, 0, 1), 300);
+  let folder: TemporaryFolder;
+  let file: string;
+  let source: MemorySource;
+  beforeEach(async () => {
+    folder = await temporaryFolder('download');
+    file = path.join(folder.path, 'hsm.log');
+    source = new MemorySource(entries, 20);
+    await writeFile(file, 'earlier');
+  });
+  afterEach(() => folder.remove());
+
+  const download = ({ signal } = new AbortController()) =>
+    downloadToFile(stream, file, { source, signal });
+
+  async function assertFolderHolds(text: string): Promise<void> {
+    assert.deepEqual(await readdir(folder.path), ['hsm.log']);
+    assert.equal(await readFile(file, 'utf8'), text);
+  }
+
+  it('replaces the file with the events of every page, oldest first', async () => {
+    assert.equal(await download(), entries.length);
+    await assertFolderHolds(entries.map(({ message }) => `${message.trimEnd()}\n\n`).join(''));
+  });
+
+  for (const failing of [1, 9]) {
+    it(`keeps the file, and gives the cause and its remedy, if request ${failing} fails`, async () => {
+      source.beforePage = (count) => {
+        if (count >= failing) throw new HumanError('Sign in.', 'signIn', { terminal: 'aws login' });
+      };
+      await assert.rejects(download(), {
+        message: 'hsm.log was not saved: the stream could not be read in full. Sign in.',
+        remedy: 'signIn',
+        terminal: 'aws login',
+      });
+      await assertFolderHolds('earlier');
+    });
+  }
+
+  it('keeps the file if it is cancelled', async () => {
+    const abort = new AbortController();
+    source.beforePage = (count) => {
+      if (count === 9) abort.abort();
+    };
+    await assert.rejects(download(abort), { name: 'AbortError' });
+    await assertFolderHolds('earlier');
+  });
+
+  it('keeps the file if the stream is empty', async () => {
+    source = new MemorySource([], 20);
+    await assert.rejects(download(), /not saved: the stream has no events/);
+    await assertFolderHolds('earlier');
+  });
+
+  it('sends no request if the file cannot be written', async () => {
+    file = path.join(folder.path, 'missing', 'hsm.log');
+    await assert.rejects(download(), /not saved: it cannot be written \(ENOENT\)/);
+    assert.equal(source.requestCount, 0);
+  });
+});
