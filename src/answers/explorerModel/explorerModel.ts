@@ -424,7 +424,7 @@ export class ExplorerModel {
   *findClients(search: string): Steps<VisibleClientRows> {
     const { clients } = this.facts;
     const { found, counts } = yield* findClientRows(clients, this.parse(search));
-    return { rows: clients.rows, found, count: counts.reduce((sum, count) => sum + count, 0) };
+    return { ...clients, found, count: counts.reduce((sum, count) => sum + count, 0) };
   }
 
   clientRow(line: number): ClientRow | undefined {

@@ -15,9 +15,6 @@ import { buildEventFacts, type EventFacts } from './eventHistory';
 import { describeEventAt } from './table/sentences';
 import { toPlainText } from './viewModel';
 
-/** No column is named as a field of an event, such as `Opcode`, or the rows would be read as events. `skipReport` knows this line. */
-export const spreadsheetHeader = 'Time (UTC),HSM,Who,Inferred,What happened,Outcome,HSM opcode\r\n';
-
 const outcomeNames = new Map<number, string>(
   Object.entries(OutcomeCode).map(([name, code]) => [code, name]),
 );

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
+import * as l10n from '@vscode/l10n';
+import { beginsSpreadsheetTable } from '../../log/export/spreadsheetHeader';
 import { damageNotes } from '../../log/containers/notes/readingNotes';
 import type { ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { Checksum } from './namedLog';
 import type { ClientFiles } from './clientFiles';
-import { DamagedFile, ListingPipe } from './inputErrors';
+import { DamagedFile, ListingPipe, SkippedFile } from './inputErrors';
 import { readPipedListing } from './pipedListing';
 import type { Listing } from '../../log/listings/listing';
 import type { OpenedLog } from '../../sources/files/openLog';
@@ -116,6 +118,8 @@ export class FileReader {
     const opened = await this.open();
     try {
       skipCheckpoint(opened.head);
+      if (beginsSpreadsheetTable(new TextDecoder().decode(opened.head)))
+        throw new SkippedFile(l10n.t('it is a table for a spreadsheet, not a log.'));
       if (options.isInFolder) skipReport(opened.head);
       const lines = await options.clients?.batches(opened, isSingleUse);
       if (lines !== undefined) {

@@ -6,6 +6,7 @@ import {
   beginsClientLog,
   hasAuditEvents,
 } from '../../log/client/indexing/clientIndex';
+import { beginsSpreadsheetTable } from '../../log/export/spreadsheetHeader';
 import { getReadingMemory } from '../../log/client/indexing/lineMatcher';
 import type { ClientLog } from '../../log/client/clientLog';
 import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
@@ -79,7 +80,7 @@ export async function isClientLog(
 ): Promise<boolean> {
   let text = decodeLineBytes(head, 0, headLength);
   if (beginsClientLog(text)) return true;
-  if (io === undefined || hasAuditEvents(text)) return false;
+  if (io === undefined || hasAuditEvents(text) || beginsSpreadsheetTable(text)) return false;
   // Lambda and Kinesis pack their events.
   if (text.includes('H4sI') && hasEventClue(text)) return false;
   const again = await io.open(path);

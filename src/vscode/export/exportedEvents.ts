@@ -1,5 +1,6 @@
 import type { EventOrigin } from '../../log/export/exportedEvent';
 import { csvHeader, formatCsvEvent, csvByteOrderMark } from '../../log/export/csv';
+import { spreadsheetHeader } from '../../log/export/spreadsheetHeader';
 import { formatNdjsonEvent } from '../../log/export/ndjson';
 import type { EventLocation } from '../../log/table/logPart';
 import { concatBytes } from '../../log/syntax/byteText';
@@ -18,7 +19,6 @@ import { LogSet } from '../../answers/logSet/logSet';
 import { clusterFromLogGroup } from '../../sources/model/logGroup';
 import {
   formatSpreadsheetClient,
-  spreadsheetHeader,
   SpreadsheetTable,
 } from '../../answers/explorerModel/spreadsheetTable';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';

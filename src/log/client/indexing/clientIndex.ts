@@ -1,3 +1,4 @@
+import { beginsSpreadsheetTable } from '../../export/spreadsheetHeader';
 import { lastNotAbove } from '../../collections/binarySearch';
 import { looksLikeAuditLog } from '../../table/looksLikeAuditLog';
 import { growArray } from '../../collections/typedArrays';
@@ -175,8 +176,9 @@ function namesOpcode(text: string): boolean {
   );
 }
 
-/** Whether a text begins as a client log, and not as an audit log. */
+/** Whether a text begins as a client log, and not as an audit log or a table that quotes client lines. */
 export function beginsClientLog(head: string): boolean {
-  if (hasAuditEvents(head) || !looksLikeClientLog(head)) return false;
+  if (hasAuditEvents(head) || beginsSpreadsheetTable(head) || !looksLikeClientLog(head))
+    return false;
   return !/op.?code/i.test(head) || !looksLikeAuditLog(head);
 }
