@@ -7,7 +7,6 @@ import { mergedName } from '../addresses/tabName';
 import { canRegisterServers } from '../assistants/serverProvider';
 import { connectionNodeOf } from '../tree/nodes';
 import type { CommandFactory, CommandContext } from './context';
-import { findActiveClusterUri } from './pickers/activeCluster';
 import { lookUpCluster } from './pickers/clusterPick';
 import {
   decodedAddressOf,
@@ -25,8 +24,9 @@ export const shareWithAssistants: CommandFactory = (context) => async (chosen?: 
     );
   }
   const title = vscode.l10n.t('Share which logs with assistants?');
-  const one = chosen ?? (await findActiveClusterUri(context));
-  const logs = await findSharedLogs(context, one ? [one] : await askForLogs(context, { title }));
+  // Consent is asked only once, so the open tab must never be shared without a choice.
+  const picked = chosen ? [chosen] : await askForLogs(context, { title });
+  const logs = await findSharedLogs(context, picked);
   if (logs === undefined || !(await askForConsent(context, logs))) return;
   if (!usesRegisteredServers()) {
     await offerConfiguration(context, logs);

@@ -161,16 +161,25 @@ describe('a command in the command palette, with several clusters', () => {
     });
   }
 
-  it('shares the open cluster with assistants', async () => {
+  it('shares the open cluster with assistants only once it is picked', async () => {
     // Without this API, the server's entry is copied, and nothing stays shared for other tests.
     const register = 'registerMcpServerDefinitionProvider';
     const original: unknown = Reflect.get(vscode.lm, register);
     Reflect.set(vscode.lm, register, undefined);
     acceptQuestions();
     stubPrompt('showInformationMessage', (_: string, first: vscode.MessageItem) => first);
-    const copied = await runOnOpenCluster('shareWithAssistants').finally(() =>
-      Reflect.set(vscode.lm, register, original),
-    );
+    try {
+      stubPrompt('showQuickPick', () => undefined);
+      assert.equal(await runOnOpenCluster('shareWithAssistants'), '');
+      chooseRow('A Cluster…');
+      const running = vscode.commands.executeCommand('cloudhsm.shareWithAssistants');
+      await until('the open cluster is offered', () => clusterPick?.activeItems[0]?.label === name);
+      await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
+      await running;
+    } finally {
+      Reflect.set(vscode.lm, register, original);
+    }
+    const copied = await vscode.env.clipboard.readText();
     const { servers } = JSON.parse(copied) as { servers: Record<string, { args: string[] }> };
     assert.deepEqual(
       Object.values(servers).map(({ args }) => args.at(-1)),
