@@ -12,9 +12,10 @@ export function jsonString(value: unknown): string {
   return escapeUnprintable(JSON.stringify(value));
 }
 
-/** Like `jsonString`, indented by two spaces per level. */
-export function indentedJson(value: unknown): string {
-  return JSON.stringify(value, undefined, 2).split('\n').map(escapeUnprintable).join('\n');
+/** Like `jsonString`, indented by `step` per level. */
+export function indentedJson(value: unknown, step = '  '): string {
+  // Inside strings, tabs and line breaks are escaped already.
+  return JSON.stringify(value, undefined, step).replace(/[^\t\n]+/g, escapeUnprintable);
 }
 
 function escapeUnprintable(json: string): string {

@@ -1,5 +1,6 @@
 /** Adds exceptions and reviews to the text of a rules file, and removes them. */
 import { findNodeAtLocation, parse, parseTree, visit, type Node } from 'jsonc-parser';
+import { indentedJson } from '../../../log/export/jsonText';
 import { readRules } from './readRules';
 import { isOfCluster, type Exception } from './rule';
 
@@ -91,7 +92,7 @@ export function withItem(text: string, list: string, item: object): string {
 function appendMembers(text: string, parent: Node, more: object): string {
   const step = /^[ \t]+(?=")/m.exec(text)?.[0] ?? '  ';
   const newLine = (/\r\n?|\n/.exec(text)?.[0] ?? '\n') + (parent.parent ? step : '');
-  const lines = JSON.stringify(more, undefined, step).slice(1, -2).replaceAll('\n', newLine);
+  const lines = indentedJson(more, step).slice(1, -2).replaceAll('\n', newLine);
   const closing = parent.offset + parent.length - 1;
   const lastBreak = text.slice(0, closing).search(/[\r\n]\s*$/);
   const at = lastBreak < 0 ? closing : lastBreak;

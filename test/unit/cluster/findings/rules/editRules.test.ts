@@ -20,6 +20,14 @@ describe('undoing an exception', () => {
       assert.equal(withoutException(withException(text, exception), exception), text);
   });
 
+  it('finds an exception whose invisible characters were written as escapes', () => {
+    const hostile = { ...exception, where: { by: 'zoë\u202e\u2028\u{e0041}' } };
+    const before = withException('{\n\t"levels": {}\n}\n', other);
+    const text = withException(before, hostile);
+    assert.match(text, /\t"by": "zoë\\u202e\\u2028\\udb40\\udc41"/);
+    assert.equal(withoutException(text, hostile), before);
+  });
+
   it('keeps the other exceptions and every comment, wherever they are', () => {
     for (const list of [
       [exception],
