@@ -56,6 +56,9 @@ function explainUnreadPeriod(facts: RecordFacts, { sources }: ClusterCalls): str
   const [unread] = all.flatMap((one) => one.unread ?? []);
   if (unread !== undefined) return unread;
   let covered = Math.max(facts.fromUsecs, facts.firstUsecs);
+  const coversNothing = all.every(
+    ({ from, to, isLookUp }) => from > to || (!isLookUp && to + dayUsecs < covered),
+  );
   for (const { from, to, isLookUp } of all.toSorted((one, other) => one.from - other.from)) {
     // A file does not say which period it covers, so that is taken from its events.
     if (covered >= facts.endUsecs || from > to) continue;
@@ -72,7 +75,7 @@ function explainUnreadPeriod(facts: RecordFacts, { sources }: ClusterCalls): str
       );
     covered = Math.max(covered, to);
   }
-  return covered + dayUsecs < facts.endUsecs || all.every(({ from, to }) => from > to)
+  return covered + dayUsecs < facts.endUsecs || coversNothing
     ? l10n.t(
         'The saved CloudTrail events have no call of CloudHSM after {0}, so that time may be missing.',
         formatUtcDay(covered),

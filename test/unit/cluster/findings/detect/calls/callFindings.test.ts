@@ -252,6 +252,15 @@ describe('the time that CloudTrail covers', () => {
     assert.equal(untestedReason([...empty, ...files([0, 0.1])], scope), '');
   });
 
+  it('does not include a short log if the saved calls end more than a day before it', () => {
+    const scope = { to: atDay(0.5) };
+    assert.match(
+      untestedReason(files([-900, -900], [-3, -1.5]), scope),
+      /no call of CloudHSM after/,
+    );
+    assert.equal(untestedReason(files([-900, -900], [-3, -0.5]), scope), '');
+  });
+
   it('is incomplete if the event history starts even half a day later than the log', () => {
     assert.equal(untestedReason([eventHistory(-1)]), '');
     assert.match(untestedReason([eventHistory(0.5)]), /only the last 90 days/);
