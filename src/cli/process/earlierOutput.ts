@@ -1,11 +1,15 @@
+import { realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { probeFile } from '../../answers/input/logOperands';
 import { columnTitle, eventColumns } from '../../log/export/decodedColumns';
+import { withoutColours } from '../../log/text/printable';
 import { findEnclosingArchive } from '../../sources/files/archives/archives';
+import { listEvidenceFiles } from '../../sources/files/evidenceFolder';
 import { HumanError } from '../../sources/humanError';
 import { type CliCommand, type CommandArgs, stringValues } from '../command';
 import type { Io } from '../io';
-import { canRepeatExport } from './repeatedExport';
+import { repeatExport } from './repeatedExport';
 
 /** Recognises this program's own output, which would be taken for a client log if it quotes an error. */
 const outputStarts = [
@@ -13,9 +17,10 @@ const outputStarts = [
   /^At \d{4}-.*: .*\busers?\b/, // state
   /^(?:Events +\d|Failures of the client, in |No failure was found in )/, // summary, state
   /^Time \(.{1,40}\) +(?:Outcome|Level) /, // decode
-  /^.*(?: Events +Commands|,events,commands)\r?\n/, // count
-  /^\{"v":\d+,"(?:at|events|rows)":/,
-  /^table,name,role,/,
+  /^.*(?: Events +Commands|,events,commands(?:,label)?)\r?\n/, // count
+  /^\{"v":\d+,"(?:at|events|rows|version|user|key)":/,
+  /^table,\w+,\w+,/, // audit, life, state
+  /^Checked [\d,]+ events?\b/, // check
 ];
 
 /** An export of `decode` is not read back if it has only client lines, yet may be their only copy. */
@@ -46,10 +51,10 @@ export async function findEarlierOutput(
     new HumanError(
       isTarget(input)
         ? l10n.t(
-            'this command reads it, and it may hold what the other inputs lack. Choose another file for --output.',
+            'this command reads it, and it may hold what the other inputs lack. Give --output a file outside the folder of the logs.',
           )
         : l10n.t(
-            'this command reads it as part of {0}, and it may hold events. Choose another file for --output.',
+            'this command reads it as part of {0}, and it may hold what the other inputs lack. Give --output a file outside that folder.',
             input,
           ),
     );
@@ -69,19 +74,46 @@ export async function findEarlierOutput(
   const mayBeExport = async (path: string): Promise<boolean> =>
     command.name === 'decode' &&
     (args.values.format === undefined || (await probeFile(path, io)) !== 'audit-log');
+  const checkedFolders = new Set<string>();
   let isExport = false;
   for (const input of inputs) {
     const files = await io.filesOf(input, inputs);
     const found = files.filter(isTarget);
     const [path] = found;
+    // A link may lead into an evidence export from elsewhere.
+    for (const one of path === undefined ? files : [...files, realpathSync(file)]) {
+      if (one === '-' || checkedFolders.has(dirname(one))) continue;
+      checkedFolders.add(dirname(one));
+      if ((await listEvidenceFiles(dirname(one))).some(isTarget)) throw evidenceError();
+    }
     if (path === undefined) continue;
     if (findEnclosingArchive(path) !== undefined) throw refusal(input);
-    isExport ||= (await mayBeExport(path)) && (await canRepeatExport(path, command, args, others));
+    if (!isExport && (await mayBeExport(path))) {
+      const outcome = await repeatExport(path, command, args, others);
+      if (outcome === 'differs') throw changedExportError();
+      isExport = outcome === 'repeated';
+    }
     if (!isExport && !(await isReplaceable(path, command, io))) throw refusal(input);
     // A folder with nothing else in it must still be reported as having no logs.
     if (found.length < files.length || path === input) paths.push(...found);
   }
   return { paths, isExport };
+}
+
+function evidenceError(): HumanError {
+  return new HumanError(
+    l10n.t(
+      'it belongs to an evidence export that this command reads, whose checksums would no longer match. Give --output a file outside that folder.',
+    ),
+  );
+}
+
+function changedExportError(): HumanError {
+  return new HumanError(
+    l10n.t(
+      'this command reads it, and it has a line that no other input holds any longer: a log was removed or shortened, or the line was edited. Replacing it would lose that line. Give --output a file outside the folder of the logs.',
+    ),
+  );
 }
 
 /** Whether the file has nothing that could be lost. */
@@ -91,11 +123,12 @@ async function isReplaceable(file: string, { name }: CliCommand, io: Io): Promis
   if (io.identify?.(file)?.size === 0) return true;
   const opened = await io.open(file);
   await opened.close();
-  const head = new TextDecoder().decode(opened.head.subarray(0, 1024));
+  const head = withoutColours(new TextDecoder().decode(opened.head.subarray(0, 1024)));
   if (exportStart.test(head)) return false;
+  if (outputStarts.some((start) => start.test(head))) return true;
   // Once its columns are edited, an export is no longer recognised as a log.
   if (name === 'decode' && /\.(?:csv|ndjson|jsonl)$/i.test(file)) return hasTableHeader(head);
-  return role === 'other' || outputStarts.some((start) => start.test(head));
+  return role === 'other';
 }
 
 function hasTableHeader(text: string): boolean {

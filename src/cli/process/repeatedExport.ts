@@ -14,21 +14,21 @@ const locations = {
 const maxWaitingLines = 100_000;
 
 /**
- * Whether `decode` prints every line of a CSV or NDJSON file for its operands, apart from the locations. So an edited
+ * Tests whether `decode` prints every line of a CSV or NDJSON file for its operands, apart from the locations. So an edited
  * cell, a further column or an event that no log has any longer all count as a difference.
  * @param io must not list the file itself
  */
-export async function canRepeatExport(
+export async function repeatExport(
   file: string,
   decode: CliCommand,
   { operands, values }: CommandArgs,
   io: Io,
-): Promise<boolean> {
+): Promise<'repeated' | 'differs' | 'no-export'> {
   const lines = readLines(file, io);
   try {
     const { value: first = '' } = await lines.next();
     const isCsv = first === csvHeader() || first === csvHeader(true);
-    if (!isCsv && !first.startsWith('{"v":')) return false;
+    if (!isCsv && !/^\{"v":\d+,"kind":/.test(first)) return 'no-export';
     const format = isCsv ? 'csv' : 'ndjson';
     // No line has a line break inside, so one without a location equals none that has one.
     const withoutLocation = (line: string): string => line.replace(locations[format], '$1\n');
@@ -58,7 +58,7 @@ export async function canRepeatExport(
         },
       },
     );
-    return waiting.size === 0;
+    return waiting.size === 0 ? 'repeated' : 'differs';
   } finally {
     await lines.return(undefined);
   }

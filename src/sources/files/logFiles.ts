@@ -1,16 +1,11 @@
 import { existsSync, statSync } from 'node:fs';
 import { readdir, realpath } from 'node:fs/promises';
 import * as path from 'node:path';
-import { text as wholeText } from 'node:stream/consumers';
 import { parseTree, type ParseError } from 'jsonc-parser';
 import { Archives } from './archives/archives';
-import { readStoredChunks } from './fileBytes';
+import { besidesEvidence, isEvidence } from './evidenceFolder';
 import { cacheFolder } from './pathNames';
-
-/** Files that every evidence export has besides the logs. Reading them would duplicate events. */
-const alwaysBeside = ['events.ndjson', 'manifest.json', 'README.txt', 'SHA256SUMS'];
-/** Includes the optional files. */
-const besidesEvidence = [...alwaysBeside, 'events.csv', 'report.html', 'checkpoint.json'];
+import { readShortText } from './shortText';
 
 const gitEntries = ['HEAD', 'objects', 'refs'];
 /** A file that a stream in our cache has beside its label. */
@@ -29,7 +24,6 @@ const rulesMembers: ReadonlySet<unknown> = new Set([
 ]);
 /** Larger files are assumed to be logs, so that they are not read twice. */
 const maxRulesBytes = 1 << 18;
-const maxManifestBytes = 1 << 26;
 
 /**
  * Expands a path to its files, recursively and sorted by name. From an evidence export, only the
@@ -137,23 +131,6 @@ async function isBesideEvidence(
   return (
     hasLogs && (await isEvidence(folder, (await listEntries(folder, archives)) ?? [], archives))
   );
-}
-
-async function isEvidence(
-  folder: string,
-  names: readonly string[],
-  archives: Archives,
-): Promise<boolean> {
-  if (!alwaysBeside.every((name) => names.includes(name))) return false;
-  const manifest = readShortText(path.join(folder, 'manifest.json'), maxManifestBytes, archives);
-  return (await manifest.catch(() => '')).includes('"cloudhsm-evidence/');
-}
-
-/** Reads a file of at most `most` bytes. Returns nothing for a longer one, or a pipe. */
-async function readShortText(file: string, most: number, archives: Archives): Promise<string> {
-  const member = archives.at(file)?.member;
-  const { size } = member ?? statSync(file);
-  return size > 0 && size <= most ? wholeText(readStoredChunks(member ?? file)) : '';
 }
 
 /** Lists a readable folder or an archive; undefined for any other path. */

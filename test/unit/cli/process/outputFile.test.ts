@@ -1,6 +1,14 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { linkSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { devNull } from 'node:os';
 import * as path from 'node:path';
@@ -197,6 +205,15 @@ describe('--output', () => {
       });
     }
 
+    it('is kept with the reason and a remedy once a log has lost one of its events', async () => {
+      await decode('logs/events.csv', '--format=csv');
+      writeFileSync(pathOf('logs/a.log'), logins(2));
+      assert.match(
+        (await decode('logs/events.csv')).stderr,
+        /no other input holds.*outside the folder/,
+      );
+    });
+
     it('is replaced only while the logs have its client lines', async () => {
       writeFileSync(pathOf('logs/a.log'), `${clientRecord()}\n`);
       for (const _run of [1, 2]) assert.equal((await decode('logs/all', '--format=csv')).code, 0);
@@ -215,6 +232,31 @@ describe('--output', () => {
       writeFileSync(pathOf('logs/events.csv'), logins(1, 2));
       assert.equal((await decode('logs/events.csv')).code, 2);
     });
+  });
+
+  for (const first of ['count --by user', 'decode --color always', 'state', 'audit', 'summary']) {
+    it(`lets decode replace what “${first}” wrote among the logs`, async () => {
+      const args = [pathOf('logs'), '-o', pathOf('logs/e.csv')];
+      assert.equal((await runOnDisk([...first.split(' '), ...args])).code, 0);
+      const { code } = await runOnDisk(['decode', ...args]);
+      assert.deepEqual([code, read('logs/e.csv').slice(0, 10)], [0, 'Time (UTC)']);
+    });
+  }
+
+  it('keeps every file of an evidence export that it reads @slow', async () => {
+    const released = path.join(__dirname, '../../../../../test/fixtures/released');
+    cpSync(path.join(released, 'evidenceWithReport'), pathOf('e'), { recursive: true });
+    const files = readdirSync(pathOf('e')).map((name) => pathOf(`e/${name}`));
+    for (const file of files) {
+      const before = readFileSync(file);
+      for (const inputs of [[pathOf('e')], files]) {
+        const { code, stderr } = await runOnDisk(['decode', ...inputs, '-o', file]);
+        assert.deepEqual([code, readFileSync(file)], [2, before], file);
+        assert.match(stderr, /evidence export.*outside that folder/);
+      }
+    }
+    for (const _run of [1, 2])
+      assert.equal((await runOnDisk(['summary', pathOf('e'), '-o', pathOf('e/own.txt')])).code, 0);
   });
 
   it('writes into a named pipe, and discards what goes to the null device', async function () {
