@@ -67,7 +67,7 @@ export function skipCheckpoint(head: Uint8Array): void {
 const hidingDamage: readonly Damage[] = ['gzip', 'checksum', 'bomb', 'packed'];
 
 /** Logs in a form that is not read. Other text can resemble them. */
-const otherForms: readonly Damage[] = ['lines', 'python'];
+const otherForms: readonly Damage[] = ['lines', 'python', 'pythonCells'];
 
 /**
  * Passes on the batches of a file that has at least one whole event, or is a client log.

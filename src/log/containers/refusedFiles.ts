@@ -18,12 +18,15 @@ function isAzure({ text, isJson }: ContainerHead): boolean {
   return new Set(names.match(azureNames)).size >= minNames;
 }
 
+/** An event as a value in a printed Python dictionary. */
+const pythonMessage = /': '(?:\\n)?Time ?:/;
+
 /** Unsupported formats, parts of which may look like events. */
 export const refusedFiles: readonly Container[] = [
   createRefusal('tar', ({ text }) => text.startsWith('ustar', 257)),
   createRefusal('parquet', ({ text }) => text.startsWith('PAR1')),
   createRefusal('azure', isAzure),
-  createRefusal('python', ({ text }) => /^\[*\{'/.test(text) && /': '(?:\\n)?Time ?:/.test(text)),
+  createRefusal('python', ({ text }) => /^\[*\{'/.test(text) && pythonMessage.test(text)),
 ];
 
 /** A container that reads nothing and reports the whole file as `damage`. */
@@ -65,5 +68,6 @@ export function detectUnsupportedFormat(head: Uint8Array): Damage | undefined {
   if (archives.some((magic) => text.startsWith(magic))) return 'archive';
   if (decodeTableHeader.test(text)) return 'table';
   const words = text.match(eventTokens)?.length ?? 0;
-  return words < minWords || opcodeLine.test(text) ? undefined : 'lines';
+  if (words < minWords || opcodeLine.test(text)) return undefined;
+  return pythonMessage.test(text) ? 'pythonCells' : 'lines';
 }

@@ -1,4 +1,5 @@
 import { isEventStart, lineEnd } from '../../syntax/fieldLine';
+import { hasHsmId } from '../../syntax/hsmId';
 import { rebuildEvent, type RebuiltEvent } from '../fields/eventFields';
 import {
   mayNameOrigin,
@@ -8,6 +9,7 @@ import {
 } from '../fields/recordOrigin';
 import { isFieldAlone } from '../records/splitEvents';
 import { findClusterId } from '../../syntax/streamNames';
+import { readFrameRows } from './dataFrame';
 import type { JsonValue } from './jsonValue';
 import { readNamedValues, flattenMembers } from './flattenMembers';
 import { otherGroup } from '../notes/readResult';
@@ -30,6 +32,7 @@ const jsonForms = [
   subscriptionRecord,
   lambdaEvent,
   failedRecord,
+  dataFrame, // before `logEvent`, whose members it may have as columns
   logEvent,
   certificateObject,
   fieldMembers,
@@ -102,6 +105,23 @@ function failedRecord({ members }: JsonValue): readonly Payload[] {
   const value = members.get('rawData');
   const isFailure = members.has('attemptsMade') || members.has('errorCode');
   return isFailure && value?.type === 'string' ? [{ kind: 'packed', value }] : [];
+}
+
+/** A table that is saved by column, if another column names the streams of its messages. */
+function dataFrame(value: JsonValue): readonly Payload[] {
+  const rows = readFrameRows(value);
+  if (rows.length === 0) return [];
+  const messageColumns = new Set(
+    rows.flatMap((row) => [...row].flatMap(([name, cell]) => (holdsEvent(cell) ? name : []))),
+  );
+  // Lists of messages under the names of their HSMs have no rows in common.
+  if ([...messageColumns].some(hasHsmId)) return [];
+  const payloads = rows.flatMap((row) => {
+    const messages = [...row].flatMap(([name, cell]) => (messageColumns.has(name) ? cell : []));
+    return messages.length === 0 ? [] : asMessages(messages, originBeside(messages, row));
+  });
+  const hasStreams = payloads.some(({ origin }) => origin?.stream !== undefined);
+  return hasStreams ? payloads.sort((one, other) => one.value.start - other.value.start) : [];
 }
 
 /** Members that mark an object with a `message` as a CloudWatch Logs event. */

@@ -30,6 +30,8 @@ const fileMessages = {
   workbook: 'this file is a spreadsheet workbook, which is not supported. Save its sheet as CSV.',
   python:
     'this is a printed Python dictionary, which is not JSON. Write the events with json.dump.',
+  pythonCells:
+    'its events are inside printed Python dictionaries, which are not read. Write the events with json.dump, or save the message and the log stream in columns of their own.',
   table:
     'this is a table of decoded events, which lacks some of their fields. Read the original log, or export it as JSON lines or CSV.',
   lines:

@@ -284,4 +284,16 @@ describe('opening a log', () => {
     stop.abort();
     await assert.rejects(readAll(second), { name: 'AbortError' });
   });
+
+  it('names Python dictionaries in the cells of a CSV file as the cause', async () => {
+    const rows = storedMessages.map(
+      (text, at) =>
+        `${at},"{'field': '@message', 'value': '${JSON.stringify(text).slice(1, -1)}'}"`,
+    );
+    const { log } = await readAll(await openLog(write('cells.csv', [',0', ...rows].join('\n'))));
+    assert.deepEqual(
+      log.reading.damaged.map(({ damage }) => damage),
+      ['pythonCells'],
+    );
+  });
 });

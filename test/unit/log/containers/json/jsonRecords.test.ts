@@ -215,3 +215,33 @@ describe('a message', () => {
     );
   });
 });
+
+describe('a data frame that is saved by column', () => {
+  const messages = sampleEvents(1, 4).map(({ message }) => message);
+  const streams = messages.map((_, at) => (at % 2 ? 'hsm-aaaaaaaaaaa' : 'hsm-bbbbbbbbbbb'));
+  const indexed = (cells: readonly unknown[]) => Object.fromEntries(cells.entries());
+  const pairs = (field: string, cells: readonly string[]) =>
+    indexed(cells.map((value) => ({ field, value })));
+  const frames = {
+    'numbered rows': { logStream: indexed(streams), message: indexed(messages) },
+    'lists, the messages first': { text: messages, hsm: streams },
+    'the cells of Logs Insights': [pairs('@logStream', streams), pairs('@message', messages)],
+  };
+  for (const [form, columns] of Object.entries(frames)) {
+    it(`gives each event the stream of its row: ${form}`, () => {
+      const { records } = readBytes(JSON.stringify(Object.fromEntries(Object.entries(columns))));
+      assert.deepEqual(
+        records.map(({ stream, message }) => [stream, message]),
+        messages.map((message, at) => [streams[at], message]),
+      );
+    });
+  }
+
+  it('takes no names from a list of another length', () => {
+    const { records } = readBytes(JSON.stringify({ hsm: streams.slice(1), text: messages }));
+    assert.deepEqual(
+      records.map(({ stream }) => stream),
+      messages.map(() => undefined),
+    );
+  });
+});
