@@ -4,7 +4,7 @@ import { createGunzip } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import { getOrAdd, groupBy } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
-import { defaultGunzipLimits } from '../../sources/files/gunzip';
+import { defaultUnpackLimits } from '../../sources/files/unpackBudget';
 import { streamOfFileName } from '../../sources/files/pathNames';
 import type { Disk, FileIdentity } from './disk';
 import { hashChunks } from './fileVersion';
@@ -139,7 +139,7 @@ function isPacked({ file }: Candidate): boolean {
 /** Presents a gzip file as its content. A damaged one stays as it is, so that it is read and reported. */
 function unpackCandidate(one: Candidate): Promise<Candidate> {
   const read = () => pipeline(one.read(), createGunzip({ chunkSize: 1 << 18 }), () => undefined);
-  const most = defaultGunzipLimits.ratio * one.size;
+  const most = defaultUnpackLimits.ratio * one.size;
   return hashChunks(read(), most).then(
     ({ bytes: size }) => (size < most ? { ...one, size, read } : one),
     () => one,

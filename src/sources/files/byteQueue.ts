@@ -17,6 +17,11 @@ export class ByteQueue {
     return this.taken;
   }
 
+  /** The number of bytes consumed or buffered. */
+  get arrived(): number {
+    return this.taken + this.rest.length;
+  }
+
   /** Returns the next `count` bytes, or fewer at the end, without consuming them. */
   async peek(count: number): Promise<Uint8Array> {
     while (!this.ended && this.rest.length < count) await this.arrival();

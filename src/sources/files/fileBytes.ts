@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { decodeWithOffsets, type LogBytes, type TextWithOffsets } from '../../log/scan/logBytes';
 import { HumanError } from '../humanError';
 import { readFileChunks, readChunksAt, truncatedFileError } from './byteChunks';
+import type { UnpackBudget } from './unpackBudget';
 
 /** The file has changed since it was indexed, so its text can no longer be read. */
 export class ChangedFile extends HumanError {
@@ -198,6 +199,8 @@ export interface ArchiveMember {
   readonly file: FileBytes;
   readonly start: number;
   readonly size: number;
+  /** For gzip in the member. All members of the outermost archive share it. */
+  readonly budget: UnpackBudget;
 }
 
 /** A path on the disk, or a member. */

@@ -11,7 +11,7 @@ import type { LogSeries } from '../../log/table/indexLog';
 import type { LogPart } from '../../log/table/logPart';
 import { readBytesAt } from './byteChunks';
 import { openBytes, type StoredFile } from './fileBytes';
-import { isGzip, gunzipRecord } from './gunzip';
+import { isGzip } from './gunzip';
 import { gunzipMembers } from './memberRuns';
 import { namesInPath } from './pathNames';
 
@@ -33,7 +33,8 @@ export function readFirehoseObject(stored: StoredFile, series: LogSeries): LogPa
   if (bytes === undefined) return undefined;
   const reading = new ReadResult();
   const { stream, cluster } = namesInPath(typeof stored === 'string' ? stored : stored.path);
-  const options = { stream, cluster, withLocations: !isCompressed, gunzip: gunzipRecord };
+  // Without `gunzip`, packed records count as damage, and are left to `openLog` and its limits.
+  const options = { stream, cluster, withLocations: !isCompressed };
   const unwrapper = createUnwrapper(json, reading, options);
   unwrapper.push(bytes);
   unwrapper.end();
@@ -55,6 +56,8 @@ function unpack(stored: StoredFile): { bytes: Buffer; isCompressed: boolean } | 
     for (let depth = 0; depth < 2 && isGzip(bytes); depth++) {
       const unpacked = gunzipMembers(bytes, maxTextBytes);
       if (unpacked === undefined) return undefined;
+      const meter = typeof stored === 'string' ? undefined : stored.budget.createMeter(stored.path);
+      if (meter?.add(unpacked.length) === false) return undefined;
       bytes = unpacked;
     }
     const isRecord = recordStart.test(bytes.toString('latin1', 0, 1024)) && !bytes.includes(0);

@@ -11,29 +11,13 @@ import {
 import type { Damage } from '../../log/containers/notes/describeDamage';
 import { ByteQueue } from './byteQueue';
 import { MemberRuns, type ZlibResult } from './memberRuns';
+import type { UnpackMeter } from './unpackBudget';
 
-/** Limits against decompression bombs. */
 export interface GunzipLimits {
-  /** Maximum output in bytes. */
-  readonly size: number;
-  /** Maximum ratio of output to input. */
-  readonly ratio: number;
-  /** The output size from which `ratio` applies. */
-  readonly ratioFrom: number;
+  readonly meter: UnpackMeter;
   /** Compressed bytes to keep per member of a pipe, to retry it up to a fault. */
-  readonly kept: number;
+  readonly kept?: number | undefined;
 }
-
-/**
- * Audit logs compress 10 to 30 times, and one repeated event about 300 times. Output is streamed,
- * so `size` limits time rather than memory.
- */
-export const defaultGunzipLimits: GunzipLimits = {
-  size: 64 * 2 ** 30,
-  ratio: 500,
-  ratioFrom: 16 << 20,
-  kept: 4 << 20,
-};
 
 /** Bounds the memory per step: deflate expands at most 1032 times. */
 const inputBytes = 1 << 14;
@@ -69,38 +53,35 @@ export function isGzip(head: Uint8Array): boolean {
  */
 export async function* gunzipChunks(
   input: ByteQueue,
-  limits: GunzipLimits,
+  { meter, kept = 4 << 20 }: GunzipLimits,
   onDamage: OnDamage,
   again?: ReadAgain,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const start = input.offset;
   let unpacked = 0;
   let pausedAt = 0;
   const runs = new MemberRuns(input);
-  const isTooMuch = (): boolean =>
-    unpacked > limits.size ||
-    (unpacked > limits.ratioFrom && unpacked > limits.ratio * (input.offset - start));
   try {
     for (let isReported = true; await findMember(input, isReported, onDamage);) {
-      const run = runs.take();
-      const member = new GzipMember(input, limits.kept, again);
-      if (run === undefined && !(await member.readHeader())) {
+      const next = runs.take() ?? new GzipMember(input, kept, again);
+      const isRun = next instanceof Uint8Array;
+      if (!isRun && !(await next.readHeader())) {
         onDamage('cut', input.offset);
         return;
       }
-      for await (const chunk of run === undefined ? member.chunks() : [run]) {
-        unpacked += chunk.length;
-        if (isTooMuch()) {
+      for await (const chunk of isRun ? [next] : next.chunks()) {
+        if (!meter.add(chunk.length)) {
           onDamage('bomb', input.offset);
           return;
         }
+        unpacked += chunk.length;
         yield chunk;
       }
-      if (member.damage !== undefined) {
-        onDamage(member.damage, input.offset);
+      const damage = isRun ? undefined : next.damage;
+      if (damage !== undefined) {
+        onDamage(damage, input.offset);
         yield lineEnd;
       }
-      isReported = member.damage === 'gzip';
+      isReported = damage === 'gzip';
       // Short members are inflated on this thread, which must stay responsive.
       if (unpacked + input.offset - pausedAt < outputBytesOnce) continue;
       pausedAt = unpacked + input.offset;
@@ -366,8 +347,18 @@ const largestRecord = 256 << 20;
 
 /**
  * Decompresses gzip embedded in a record.
+ * @param meter counts all records of a file
  * @throws RangeError above the limit, or zlib's error for invalid data
  */
-export function gunzipRecord(bytes: Uint8Array): Uint8Array {
-  return gunzipSync(bytes, { maxOutputLength: largestRecord });
+export function gunzipRecord(bytes: Uint8Array, meter?: UnpackMeter): Uint8Array {
+  const maxOutputLength = Math.max(1, Math.min(largestRecord, meter?.room() ?? Infinity));
+  try {
+    const record = gunzipSync(bytes, { maxOutputLength });
+    meter?.add(record.length);
+    return record;
+  } catch (error) {
+    // Otherwise every further record could take as long again.
+    if (error instanceof RangeError) meter?.add(maxOutputLength);
+    throw error;
+  }
 }

@@ -26,6 +26,7 @@ const packedHeadLength = 512;
 export function readListingFile(stored: StoredFile): Listing | undefined {
   let file: ReopenedBytes | undefined;
   let text = '';
+  let limit = maxListingBytes;
   try {
     file = openBytes(stored);
     const { size } = file;
@@ -43,21 +44,27 @@ export function readListingFile(stored: StoredFile): Listing | undefined {
     const isLarge = size > maxListingBytes;
     if ((isLarge || hasAuditEvents(text)) && readListing(text) === undefined) return undefined;
     if (isLarge) return oversizedListing(text);
-    return (
-      parseListingBytes(readBytesAt(file, 0, size)) ??
-      (isPacked ? undefined : recogniseOtherOutput(text))
-    );
+    const whole = readBytesAt(file, 0, size);
+    if (!isPacked) return parseListingBytes(whole) ?? recogniseOtherOutput(text);
+    const meter = typeof stored === 'string' ? undefined : stored.budget.createMeter(stored.path);
+    limit = Math.min(limit, meter?.room() ?? Infinity);
+    const decoded = decodeSavedBytes(whole, limit);
+    meter?.add(decoded.text.length);
+    return parseListingBytes(whole, decoded);
   } catch (error) {
     const { code } = ((error as Error).cause ?? {}) as NodeJS.ErrnoException;
-    return code === 'ERR_BUFFER_TOO_LARGE' ? oversizedListing(text) : undefined; // reading it as a log reports any other
+    const isOversized = code === 'ERR_BUFFER_TOO_LARGE' && limit === maxListingBytes;
+    return isOversized ? oversizedListing(text) : undefined; // reading it as a log reports any other error
   } finally {
     file?.close();
   }
 }
 
 /** @param bytes a whole file */
-export function parseListingBytes(bytes: Buffer): Listing | undefined {
-  const { text, isCut } = decodeSavedBytes(bytes);
+export function parseListingBytes(
+  bytes: Buffer,
+  { text, isCut } = decodeSavedBytes(bytes),
+): Listing | undefined {
   const listing = readListing(text, isCut);
   return listing && { ...listing, sha256: createHash('sha256').update(bytes).digest('hex') };
 }

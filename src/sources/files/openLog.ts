@@ -18,7 +18,6 @@ import type { LogPart } from '../../log/table/logPart';
 import { ByteQueue } from './byteQueue';
 import { readStoredChunks, type StoredFile } from './fileBytes';
 import {
-  defaultGunzipLimits,
   gunzipChunks,
   isGzip,
   type GunzipLimits,
@@ -29,6 +28,7 @@ import {
 import { indexChunks } from './indexedChunks';
 import { namesInPath } from './pathNames';
 import { Utf8 } from './textEncoding';
+import { defaultUnpackLimits, UnpackBudget, type UnpackLimits } from './unpackBudget';
 
 /** A file or standard input whose format has been detected but whose events are unread. */
 export interface OpenedLog {
@@ -59,7 +59,7 @@ export interface OpenedLog {
 }
 
 export interface OpenLogOptions {
-  readonly limits?: Partial<GunzipLimits>;
+  readonly limits?: Partial<UnpackLimits> & Pick<GunzipLimits, 'kept'>;
   readonly signal?: AbortSignal;
   /** Recognises another kind of log by its beginning, so that a pipe is not waited on for events. */
   readonly isOtherLog?: (head: string) => boolean;
@@ -90,17 +90,19 @@ export async function openLog(
   const { signal, standardInput = process.stdin, series = new LogSeries() } = options;
   const reading = new ReadResult();
   const path = typeof stored === 'string' ? stored : stored.path;
+  const member = typeof stored === 'string' ? undefined : stored;
+  const stats = member !== undefined || path === '-' ? undefined : statSync(path);
   // A pipe cannot be reread.
-  const isFile = path !== stored || (path !== '-' && statSync(path).isFile());
+  const isFile = member !== undefined || stats?.isFile() === true;
   const again = isFile ? (offset: number) => readStoredChunks(stored, signal, offset) : undefined;
   const bytes = path === '-' ? standardInput : readStoredChunks(stored, signal);
   const source = options.onBytes === undefined ? bytes : observeChunks(bytes, options.onBytes);
-  const { queue, isCompressed } = await removeGzipLayers(
-    new ByteQueue(source),
-    reading,
-    options,
-    again,
-  );
+  const packed = new ByteQueue(source);
+  const limits = { ...defaultUnpackLimits, ...options.limits };
+  const budget =
+    member?.budget ?? new UnpackBudget(() => Math.max(stats?.size ?? 0, packed.arrived), limits);
+  const limitLayer = (): GunzipLimits => ({ meter: budget.createMeter(path), kept: limits.kept });
+  const { queue, isCompressed } = await removeGzipLayers(packed, reading, limitLayer, again);
   const fullHead = queue.peek(headLength);
   await (isFile ? fullHead : Promise.race([fullHead, sleep(headMs, undefined, { ref: false })]));
   const utf8 = await Utf8.of(queue, options.isMixed);
@@ -109,11 +111,12 @@ export async function openLog(
   const hasLocations = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
   const decoded = { head, utf8, signal };
+  const recordMeter = budget.createMeter(path);
   const unwrapper = createUnwrapper(container, reading, {
     ...namesInPath(path),
     withLocations: hasLocations,
     offset: mark,
-    gunzip: gunzipRecord,
+    gunzip: (record) => gunzipRecord(record, recordMeter),
     ...(await container.load?.()),
   });
   const records = (least = 1) => readRecords(decoded, unwrapper, reading, least);
@@ -199,7 +202,7 @@ async function* indexRecords(
 async function removeGzipLayers(
   bytes: ByteQueue,
   reading: ReadResult,
-  { limits }: OpenLogOptions,
+  limitLayer: () => GunzipLimits,
   again: ReadAgain | undefined,
 ): Promise<{ readonly queue: ByteQueue; readonly isCompressed: boolean }> {
   let queue = bytes;
@@ -208,8 +211,7 @@ async function removeGzipLayers(
     const onDamage: OnDamage = (damage, offset) => {
       reading.note({ kind: 'damaged', location: { offset, length: 0 }, damage });
     };
-    const packed = { ...defaultGunzipLimits, ...limits };
-    const chunks = gunzipChunks(queue, packed, onDamage, depth === 0 ? again : undefined);
+    const chunks = gunzipChunks(queue, limitLayer(), onDamage, depth === 0 ? again : undefined);
     queue = new ByteQueue(chunks);
   }
   return { queue, isCompressed: true };

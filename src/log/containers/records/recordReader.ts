@@ -125,8 +125,13 @@ export abstract class RecordReader implements Unwrapper {
     begin: (sink: ContainerSink, options: ReaderOptions) => Unwrapper,
     isOpen = false,
   ): RecordTemplates {
-    const { options, output } = this;
-    return new RecordTemplates((sink) => begin(sink, { ...options, offset: 0 }), output, isOpen);
+    // A packed record gives no template, and unpacking it again would count towards the file's limit.
+    const { gunzip: _gunzip, ...options } = this.options;
+    return new RecordTemplates(
+      (sink) => begin(sink, { ...options, offset: 0 }),
+      this.output,
+      isOpen,
+    );
   }
 
   /**

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatBytes, formatInteger } from '../../../log/text/quantities';
-import { defaultGunzipLimits } from '../gunzip';
+import { defaultUnpackLimits, maxUnpackedBytes } from '../unpackBudget';
 
 /** A simulated year of three HSMs is 1 GB. A file every five minutes makes 105,000 a year, in 9,000 folders. */
 const archiveLimits = { members: 250_000, bytes: 32e9, depth: 3 };
@@ -12,12 +12,7 @@ type ArchiveSize = typeof archiveLimits & {
 };
 
 /** Deflate packs even zeros only 1,032 times, so anything beyond was made to do harm. */
-const zerosRatio = 1100;
-
-/** The most that an archive of `packed` bytes may unpack to. */
-export function maxUnpackedBytes(packed: number, ratio = defaultGunzipLimits.ratio): number {
-  return Math.max(defaultGunzipLimits.ratioFrom, ratio * packed);
-}
+export const limitsWithZeros = { ...defaultUnpackLimits, ratio: 1100 };
 
 export class RefusedArchive extends Error {
   constructor(reason: string) {
@@ -31,7 +26,6 @@ export class RefusedArchive extends Error {
  */
 export function assertWithinLimits(size: Partial<ArchiveSize>, packed: number): void {
   const { members, bytes, depth } = archiveLimits;
-  const { ratio } = defaultGunzipLimits;
   if ((size.members ?? 0) > members)
     throw new RefusedArchive(l10n.t('it has more than {0} members', formatInteger(members)));
   if ((size.depth ?? 0) > depth)
@@ -40,7 +34,12 @@ export function assertWithinLimits(size: Partial<ArchiveSize>, packed: number): 
     throw new RefusedArchive(l10n.t('it unpacks to more than {0}', formatBytes(bytes)));
   if (
     (size.writtenBytes ?? 0) > maxUnpackedBytes(packed) ||
-    (size.bytes ?? 0) > maxUnpackedBytes(packed, zerosRatio)
+    (size.bytes ?? 0) > maxUnpackedBytes(packed, limitsWithZeros)
   )
-    throw new RefusedArchive(l10n.t('it unpacks to more than {0} times its size', ratio));
+    throw ratioError();
+}
+
+export function ratioError(): RefusedArchive {
+  const { ratio } = defaultUnpackLimits;
+  return new RefusedArchive(l10n.t('it unpacks to more than {0} times its size', ratio));
 }

@@ -2,7 +2,9 @@
 import { eventClue } from '../../../log/embedded/eventClue';
 import { readBytesAt, readChunksAt, type SizedBytes } from '../byteChunks';
 import { ByteQueue } from '../byteQueue';
-import { defaultGunzipLimits, gunzipChunks, isGzip, type OnDamage } from '../gunzip';
+import { gunzipChunks, isGzip, type OnDamage } from '../gunzip';
+import type { UnpackMeter } from '../unpackBudget';
+import { ratioError } from './archiveLimits';
 
 const blockBytes = 512;
 /** For an extended header, and for what follows the end marker. */
@@ -16,10 +18,11 @@ const maxExtraBytes = 4 << 20;
  */
 export async function* readTarBlocks(
   bytes: SizedBytes,
+  meter: UnpackMeter,
   onHeader: (type: string, offset: number) => void,
 ): AsyncGenerator<Uint8Array> {
   const input = new ByteQueue(
-    isGzip(readBytesAt(bytes, 0, 4)) ? gunzipTar(bytes) : readChunksAt(bytes),
+    isGzip(readBytesAt(bytes, 0, 4)) ? gunzipTar(bytes, meter) : readChunksAt(bytes),
   );
   let paxSize: string | undefined;
   try {
@@ -41,16 +44,15 @@ export async function* readTarBlocks(
   }
 }
 
-async function* gunzipTar(bytes: SizedBytes): AsyncGenerator<Uint8Array> {
+async function* gunzipTar(bytes: SizedBytes, meter: UnpackMeter): AsyncGenerator<Uint8Array> {
   let rest: Uint8Array | undefined;
   const onDamage: OnDamage = (damage, offset) => {
+    if (damage === 'bomb') throw ratioError();
     if (damage !== 'gzip') throw new Error(damage);
     rest = readBytesAt(bytes, offset, maxExtraBytes);
   };
-  // The ratio is tested on the members, whose zeros do not count.
-  const limits = { ...defaultGunzipLimits, ratio: Infinity };
   const again = (offset: number) => readChunksAt(bytes, offset);
-  for await (const chunk of gunzipChunks(new ByteQueue(again(0)), limits, onDamage, again)) {
+  for await (const chunk of gunzipChunks(new ByteQueue(again(0)), { meter }, onDamage, again)) {
     if (rest !== undefined) throw new Error('damaged');
     yield chunk;
   }

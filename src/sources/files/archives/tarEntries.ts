@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { pipeline, type Writable } from 'node:stream';
 import { extract } from 'tar-stream';
 import type { SizedBytes } from '../byteChunks';
+import type { UnpackMeter } from '../unpackBudget';
 import type { ArchiveEntry } from './archiveEntry';
 import { assertWithinLimits, RefusedArchive } from './archiveLimits';
 import { readTarBlocks } from './tarBlocks';
@@ -16,14 +17,20 @@ const manyMembers = 5000;
  */
 export async function* readTarEntries(
   bytes: SizedBytes,
+  createMeter: () => UnpackMeter,
   signal?: AbortSignal,
 ): AsyncGenerator<ArchiveEntry> {
   const sparseOffsets = new Set<number>();
   let failure: Error | undefined;
   async function* blocks(): AsyncGenerator<Uint8Array> {
     try {
-      yield* readTarBlocks(bytes, (type, offset) => type === 'S' && sparseOffsets.add(offset));
+      yield* readTarBlocks(
+        bytes,
+        createMeter(),
+        (type, offset) => type === 'S' && sparseOffsets.add(offset),
+      );
     } catch (error) {
+      if (error instanceof RefusedArchive) throw error;
       failure = error as Error; // in the stream, it would discard the entries that are buffered
     }
   }
@@ -32,7 +39,7 @@ export async function* readTarEntries(
   pipeline(blocks(), tar as unknown as Writable, () => undefined);
   let count = 0;
   for await (const entry of tar) {
-    if (++count === manyMembers) await assertMemberLimit(bytes, signal);
+    if (++count === manyMembers) await assertMemberLimit(bytes, createMeter(), signal);
     const { name, size, type, linkname } = entry.header;
     const pax = (entry.header.pax ?? {}) as Partial<Record<string, string>>;
     const chunks = () => entry as AsyncIterable<Uint8Array>;
@@ -51,12 +58,16 @@ export async function* readTarEntries(
   if (failure !== undefined) throw failure;
 }
 
-async function assertMemberLimit(bytes: SizedBytes, signal?: AbortSignal): Promise<void> {
+async function assertMemberLimit(
+  bytes: SizedBytes,
+  meter: UnpackMeter,
+  signal?: AbortSignal,
+): Promise<void> {
   const size = { members: 0, bytes: 0 };
   // These types only describe the next member.
   const count = (type: string) => 'xgLK'.includes(type) || size.members++;
   try {
-    for await (const { length } of readTarBlocks(bytes, count)) {
+    for await (const { length } of readTarBlocks(bytes, meter, count)) {
       if (signal?.aborted) return;
       size.bytes += length;
       assertWithinLimits(size, bytes.size);

@@ -11,9 +11,10 @@ import { HumanError } from '../../humanError';
 import { readChunksAt, type SizedBytes } from '../byteChunks';
 import { type ArchiveMember, openBytes } from '../fileBytes';
 import type { ScratchFile } from '../scratchFile';
+import { maxUnpackedBytes, UnpackBudget } from '../unpackBudget';
 import type { ArchiveEntry } from './archiveEntry';
 import { detectArchiveForm, splitZipName } from './archiveForm';
-import { assertWithinLimits, maxUnpackedBytes, RefusedArchive } from './archiveLimits';
+import { assertWithinLimits, limitsWithZeros, RefusedArchive } from './archiveLimits';
 import { readTarEntries } from './tarEntries';
 import { readZipEntries } from './zipEntries';
 
@@ -31,6 +32,10 @@ export class UnpackedArchive {
   private readonly faults = new Map<string, Map<string, string[]>>();
   private readonly clashes = new Map<string, number>();
   private readonly total = { members: 0, bytes: 0, writtenBytes: 0 };
+  /** For the members that are gzip files. */
+  private readonly budget = new UnpackBudget(() => this.packedSize);
+  /** For the gzip around tar files, whose padding `total` does not count. */
+  private readonly tarBudget = new UnpackBudget(() => this.packedSize, limitsWithZeros);
 
   constructor(
     private readonly scratch: ScratchFile,
@@ -70,7 +75,7 @@ export class UnpackedArchive {
     try {
       for await (const entry of form === 'zip'
         ? readZipEntries(bytes)
-        : readTarEntries(bytes, this.signal)) {
+        : readTarEntries(bytes, () => this.tarBudget.createMeter(archive), this.signal)) {
         this.total.bytes += entry.size;
         await this.pace(++this.total.members);
         assertWithinLimits({ ...this.total, depth }, this.packedSize);
@@ -105,6 +110,7 @@ export class UnpackedArchive {
       file: this.scratch.bytes,
       start: 0,
       size: 0,
+      budget: this.budget,
     });
   }
 
@@ -152,7 +158,7 @@ export class UnpackedArchive {
         this.addFault(archive, damageReason(archive, error), path.join(archive, ...names));
       if (!isCutOnly || scratch.size === start) return;
     }
-    const place = { file: scratch.bytes, start, size: scratch.size - start };
+    const place = { file: scratch.bytes, start, size: scratch.size - start, budget: this.budget };
     // A log without its zeros would have other offsets and another checksum than the real file.
     if (lacksZeros && (await mayBeLog({ path: entry.name, archive, ...place }))) {
       this.addFault(archive, reasons().sparse, path.join(archive, ...names));

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { ByteQueue } from '../../../../src/sources/files/byteQueue';
-import { defaultGunzipLimits, gunzipChunks } from '../../../../src/sources/files/gunzip';
+import { gunzipChunks } from '../../../../src/sources/files/gunzip';
+import { UnpackBudget } from '../../../../src/sources/files/unpackBudget';
 
 const texts = Array.from({ length: 5000 }, (_, index) => `record ${index}\n`);
 
@@ -10,7 +11,8 @@ async function gunzip(members: readonly Uint8Array[]) {
   const input = new ByteQueue(Readable.from([Buffer.concat(members)]));
   const damages: [string, number][] = [];
   const chunks: Uint8Array[] = [];
-  const output = gunzipChunks(input, defaultGunzipLimits, (...damage) => damages.push(damage));
+  const meter = new UnpackBudget(() => input.arrived).createMeter('-');
+  const output = gunzipChunks(input, { meter }, (...damage) => damages.push(damage));
   for await (const chunk of output) chunks.push(chunk);
   return { text: Buffer.concat(chunks).toString('latin1'), chunkCount: chunks.length, damages };
 }

@@ -2,14 +2,18 @@ import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { detectArchiveForm } from '../../../../../src/sources/files/archives/archiveForm';
 import { readTarEntries } from '../../../../../src/sources/files/archives/tarEntries';
+import { UnpackBudget } from '../../../../../src/sources/files/unpackBudget';
 import { packArchive } from '../../../../fixtures/archives';
+
+const createMeter = () => new UnpackBudget(() => Infinity).createMeter('logs.tar');
 
 describe('a tar file of many members @slow', () => {
   async function list(members: number, names: string[]): Promise<void> {
     const header = (await packArchive('tar', { 'a.log': '' })).subarray(0, 512);
     const tar = Buffer.alloc(512 * (members + 2)).fill(header, 0, 512 * members);
     const fill = (target: Uint8Array, offset: number) => tar.copy(target, 0, offset);
-    for await (const { name } of readTarEntries({ size: tar.length, fill })) names.push(name);
+    for await (const { name } of readTarEntries({ size: tar.length, fill }, createMeter))
+      names.push(name);
   }
 
   it('is read completely if it is within the member limit', async () => {
@@ -34,7 +38,7 @@ describe('bytes after the end of a small tar file', () => {
     };
     assert.equal(detectArchiveForm('logs', bytes), 'tar');
     const names = [];
-    for await (const { name } of readTarEntries(bytes)) names.push(name);
+    for await (const { name } of readTarEntries(bytes, createMeter)) names.push(name);
     return names;
   }
 
