@@ -48,6 +48,7 @@ export async function auditCluster(
   const verifying = await readCheckpointOption(args, io);
   if (verifying === undefined) return exitCodes.failed;
   const cluster = await readCluster(args, io, problems, {
+    isJudged: true,
     onBatch: (file, batch) => verifying.tester?.add(file, batch),
   });
   if (cluster === undefined) return exitCodes.failed;

@@ -76,7 +76,7 @@ export const checkCommand: CliCommand = {
     };
     const problems = new InputProblems(io);
     const stream = stringValue(args, 'stream');
-    const given = await openOperands(args, io, problems);
+    const given = await openOperands(args, io, problems, { isJudged: true });
     const { files: logs, names } = await preloadNames(given, args, io, problems);
     const checking = new Progress(io, systemClock, formatEventProgress);
     const { where, since, until } = args.values;

@@ -179,8 +179,6 @@ export async function connectToCloudWatch(
       printOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
     },
     onListRetry: retriesLists ? retryReporter(io) : undefined,
-    // The cache remembers the retention period.
-    areSettingsOptional: args.values.cache !== undefined,
     ...(io.rates && { rates: io.rates }),
     ...options,
   });

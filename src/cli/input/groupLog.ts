@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { parseAmount } from '../../cluster/findings/rules/values';
 import { systemClock } from '../../sources/clock';
-import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { type GroupSafety, readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { ArchivedStreams } from '../../sources/archive/archivedStreams';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { awsCauseOf } from '../../sources/cloudwatch/errors/awsErrorKind';
@@ -47,6 +47,8 @@ interface GroupOptions {
   readonly period?: MsRange | undefined;
   /** The last events, if no others are needed. */
   readonly last?: LastEvents | undefined;
+  /** Whether findings or an exit code depend on which events have expired. */
+  readonly isJudged?: boolean | undefined;
   readonly onFetched?: ((events: number) => void) | undefined;
 }
 
@@ -80,8 +82,13 @@ export function openGroupLog(
         : [],
     notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
     hsms: async () => source && fetchClusterHsms(source, parseGroupOperand(name)),
-    safety: async (hasKeyStore) =>
-      source && readGroupSafety(source, parseGroupOperand(name), hasKeyStore, undefined, asksTrail),
+    async safety(hasKeyStore) {
+      if (source === undefined) return undefined;
+      const cluster = parseGroupOperand(name);
+      const safety = await readGroupSafety(source, cluster, hasKeyStore, undefined, asksTrail);
+      if (safety !== undefined) printNote(io, ...describeOutages(safety));
+      return safety;
+    },
     retention: async () =>
       source &&
       fetchGroupRetention(source, parseGroupOperand(name), (sentence) => printNote(io, sentence)),
@@ -125,6 +132,20 @@ export function openGroupLog(
   };
 }
 
+/** A job that reads only the exit code and standard error would otherwise miss these untested rules. */
+function* describeOutages({ settings, streams }: GroupSafety): Iterable<string> {
+  if (settings.isOutage)
+    yield l10n.t(
+      'the log group’s retention and deletion protection were not tested. {0}',
+      settings.unread ?? '',
+    );
+  if (streams.isOutage)
+    yield l10n.t(
+      'the creation times of the log streams were not tested. {0}',
+      streams.unread ?? '',
+    );
+}
+
 /** Says what is missing among the events that have been yielded so far. */
 function omissionNotes(file: string, fetched: GroupFetch): readonly Note[] {
   return [
@@ -139,7 +160,7 @@ async function createGroupFetch(
   args: CommandArgs,
   io: Io,
   signal: AbortSignal,
-  { sinceMs = allTime.from, period, last }: GroupOptions,
+  { sinceMs = allTime.from, period, last, isJudged }: GroupOptions,
 ): Promise<GroupFetch> {
   const cluster = parseGroupOperand(args.operands[0] ?? '');
   const folder = stringValue(args, 'cache');
@@ -171,6 +192,7 @@ async function createGroupFetch(
     key: [region, endpoint, ...redirected.map(({ url }) => url)],
     cluster,
     listed,
+    isJudged,
     names: namedStreams(args),
     refetchMs: refetch === undefined ? undefined : Math.ceil(usecsToMs(parseAmount(refetch))),
     clock: systemClock,

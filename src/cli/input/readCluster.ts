@@ -46,6 +46,8 @@ export const clusterOptions: Readonly<Record<string, CliOption>> = {
 interface ReadingOptions {
   /** Whether client logs are read too. */
   readonly hasClients?: boolean | undefined;
+  /** Whether findings or an exit code depend on which events have expired. */
+  readonly isJudged?: boolean | undefined;
   /** Whether a pipe's lines are printed as they arrive. */
   readonly isStreamed?: boolean;
   /** Whether events outside the period can affect the output. By default they can. */
@@ -59,7 +61,13 @@ export async function openOperands(
   args: CommandArgs,
   io: Io,
   problems: InputProblems,
-  { hasClients = false, isStreamed = false, needsHistory = true, last }: ReadingOptions = {},
+  {
+    hasClients = false,
+    isStreamed = false,
+    needsHistory = true,
+    last,
+    isJudged,
+  }: ReadingOptions = {},
 ): Promise<readonly LogFile[]> {
   const { groups, files } = await splitOperands(args, io, problems);
   const { cache, checkpoint } = args.values;
@@ -81,7 +89,7 @@ export async function openOperands(
       io,
       isPartial
         ? { hasClients, period: hasPeriod ? range : undefined, last }
-        : { hasClients, onFetched },
+        : { hasClients, onFetched, isJudged },
     );
   };
   return [
@@ -131,7 +139,7 @@ export const recordOptions: Readonly<Record<string, CliOption>> = {
   ...clusterOptions,
 };
 
-interface LogSetOptions extends Pick<ReadingOptions, 'hasClients'> {
+interface LogSetOptions extends Pick<ReadingOptions, 'hasClients' | 'isJudged'> {
   /** Receives every batch. */
   readonly onBatch?: (file: LogFile, batch: Batch) => void;
 }
@@ -141,10 +149,10 @@ export async function readLogSet(
   args: CommandArgs,
   io: Io,
   problems: InputProblems,
-  { onBatch, hasClients }: LogSetOptions = {},
+  { onBatch, ...options }: LogSetOptions = {},
 ): Promise<LogSet> {
   const operands = args.values.sample === true ? [...args.operands, trailFile] : args.operands;
-  const files = await openOperands({ ...args, operands }, io, problems, { hasClients });
+  const files = await openOperands({ ...args, operands }, io, problems, options);
   const progress = await trackReading(io, files);
   const spill = new TextSpill();
   const logs: NamedLog[] = [];

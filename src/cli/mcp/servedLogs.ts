@@ -114,6 +114,7 @@ export class ServedLogs {
     const then = { ...io, nowMs: () => timeMs };
     const clients = new ClientLineCollector(args, then, false);
     const set = await readLogSet(args, io, notes, {
+      isJudged: true,
       hasClients: true,
       onBatch(file, batch) {
         if (batch.client !== undefined) clients.add(file, batch);

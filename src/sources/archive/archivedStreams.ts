@@ -11,7 +11,13 @@ import { type DirectoryOptions, diskDirectory } from '../cache/cacheDirectory';
 import { durableCacheFiles, type CacheFiles } from '../cache/cacheFiles';
 import { allTime, endOfTimeMs } from '../model/timeRange';
 import { ArchiveReport } from './archiveReport';
-import { forgetDeletion, recordDeletion, forgetListedEnd, recordListedEnd } from './deletions';
+import {
+  forgetDeletion,
+  readDeletion,
+  recordDeletion,
+  forgetListedEnd,
+  recordListedEnd,
+} from './deletions';
 import { type ArchivedStream, EventArchive, explainArchiveError } from './eventArchive';
 import { type Expiry, findOldestKept, renewExpiry } from './expiry';
 import { findUnreadTimes, recordLapses } from './lapses';
@@ -33,6 +39,8 @@ export interface ArchivedStreamsOptions extends Pick<
   readonly names?: readonly string[] | undefined;
   /** How far back cached events are fetched again; by default as far as events can be late. */
   readonly refetchMs?: number | undefined;
+  /** Whether findings or an exit code depend on which events have expired. */
+  readonly isJudged?: boolean | undefined;
   /** Receives warnings about problems that do not stop the read. */
   readonly tell: (sentence: string) => void;
 }
@@ -123,7 +131,7 @@ export class ArchivedStreams {
   private async renewExpiry(folders: StreamFolders): Promise<Expiry> {
     const { folder, files } = this.directory;
     const { id, names } = folders.identifyGroup(this.options.listed);
-    const retentionMs = await folders.readRetentionMs();
+    const retentionMs = await this.readRetentionMs(folders);
     const findFirstReading = async (): Promise<number> => {
       let first = Infinity;
       for (const name of names)
@@ -133,6 +141,24 @@ export class ArchivedStreams {
     };
     const file = path.join(folder, `retention-${id}.json`);
     return renewExpiry(files, file, { nowMs: this.now, retentionMs, findFirstReading });
+  }
+
+  /** Waits for a throttled retention period only if the last known one could give another result. */
+  private async readRetentionMs(folders: StreamFolders): Promise<number | undefined> {
+    const { listed, isJudged = false, signal, tell } = this.options;
+    let keepsTrying = isJudged;
+    // The first run that sees a deletion judges it for all later audits.
+    for (const [name] of folders.findUnlisted(listed)) {
+      const folder = path.join(this.directory.folder, name);
+      keepsTrying ||= (await readDeletion(this.directory.files, folder)) === undefined;
+    }
+    const sentence =
+      'The retention period could not be read, so the cache estimates which events have expired. {0}';
+    return folders.readRetentionMs({
+      signal,
+      keepsTrying,
+      ...(keepsTrying && { onOutage: ({ message }) => tell(l10n.t(sentence, message)) }),
+    });
   }
 
   /** Reports all deleted streams, and returns those that are to be read. */

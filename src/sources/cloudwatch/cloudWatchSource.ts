@@ -54,8 +54,6 @@ export interface CloudWatchOptions extends ServiceClientOptions, GroupChoice {
   readonly rates?: RequestRates;
   /** Turns on retries of list requests, and is called when they fail repeatedly. */
   readonly onListRetry?: RetryListener | undefined;
-  /** Leaves a log group's settings out of those retries, for a caller that can do without them. */
-  readonly areSettingsOptional?: boolean;
 }
 
 /** Reads the clusters of one account and region from CloudWatch Logs, on demand. */
@@ -128,8 +126,12 @@ export class CloudWatchSource implements LogSource {
     return this.rates.of('GetLogEvents');
   }
 
-  async settings({ logGroup }: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined> {
-    const group = await this.lists.findGroup(logGroup, signal, !this.options.areSettingsOptional);
+  async settings(
+    { logGroup }: Cluster,
+    signal?: AbortSignal,
+    keepsTrying = true,
+  ): Promise<GroupSettings | undefined> {
+    const group = await this.lists.findGroup(logGroup, signal, keepsTrying);
     if (group === undefined) return undefined;
     return {
       retentionDays: group.retentionInDays,

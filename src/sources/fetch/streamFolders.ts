@@ -147,12 +147,17 @@ export class StreamFolders {
   }
 
   /** Returns `endOfTimeMs` if events never expire, and undefined if the setting cannot be read. */
-  async readRetentionMs(): Promise<number | undefined> {
+  async readRetentionMs({ signal, keepsTrying, onOutage }: RetentionRequest = {}): Promise<
+    number | undefined
+  > {
     const { source, cluster } = this.options;
-    const settings = await source.settings?.(cluster).catch((error: unknown) => {
-      if (!(error instanceof HumanError)) throw error;
-      return undefined;
-    });
+    const settings = await source
+      .settings?.(cluster, signal, keepsTrying)
+      .catch((error: unknown) => {
+        if (!(error instanceof HumanError)) throw error;
+        if (error.nature !== undefined) onOutage?.(error);
+        return undefined;
+      });
     return settings && Math.min(endOfTimeMs, (settings.retentionDays ?? Infinity) * dayMs);
   }
 
@@ -169,6 +174,14 @@ export class StreamFolders {
     const key = groupKey(label);
     return key[0] === region && key.at(-1) === logGroup && key.includes(endpoint);
   }
+}
+
+interface RetentionRequest {
+  readonly signal?: AbortSignal | undefined;
+  /** See `LogSource.settings`. */
+  readonly keepsTrying?: boolean;
+  /** Receives a temporary failure, but not a denied permission. */
+  readonly onOutage?: (error: HumanError) => void;
 }
 
 function holdsStream([folder, label]: LabelledFolder, stream: KnownStream): boolean {

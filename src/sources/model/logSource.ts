@@ -145,8 +145,15 @@ export interface LogSource {
   readonly clockAhead?: number;
   /** Whether a log group may belong to another account than the caller's. */
   readonly hasLinkedAccounts?: boolean;
-  /** Resolves to undefined if the log group does not exist. Omitted if the source does not call AWS. */
-  settings?(cluster: Cluster, signal?: AbortSignal): Promise<GroupSettings | undefined>;
+  /**
+   * Resolves to undefined if the log group does not exist. Omitted if the source does not call AWS.
+   * @param keepsTrying false gives up within seconds, for a caller that can do without the answer
+   */
+  settings?(
+    cluster: Cluster,
+    signal?: AbortSignal,
+    keepsTrying?: boolean,
+  ): Promise<GroupSettings | undefined>;
   /** The current rate limit of `read`, if any. */
   readonly pace?: ReadingPace;
   /** Yields at least one page, even for a range without events. */

@@ -115,15 +115,39 @@ describe('--cache @slow', () => {
   describe('while the retention is throttled', () => {
     useShortBackoff();
 
-    for (const command of ['state', 'audit'])
-      it(`lets ${command} go on as soon as the SDK has given up`, async () => {
-        endpoint.faults.add({ kind: 'throttling' }, { operation: 'DescribeLogGroups' });
-        endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
-        const { code, stderr } = await runCached([command]);
-        const asked = endpoint.requests.filter((one) => one.operation === 'DescribeLogGroups');
-        assert.deepEqual([code, stderr], [0, '']);
-        assert.ok(asked.length > 0 && asked.length <= 8, `${asked.length} requests`);
+    const operation = 'DescribeLogGroups';
+    const audit = ['audit', '--no-cloudtrail'];
+
+    it('lets state go on as soon as the SDK has given up', async () => {
+      endpoint.faults.add({ kind: 'throttling' }, { operation });
+      const { code, stderr } = await runCached();
+      const asked = endpoint.requests.filter((one) => one.operation === operation);
+      assert.deepEqual([code, stderr, asked.length], [0, '', 4]);
+    });
+
+    for (const after of [0, 1])
+      it(`lets audit try again, and find a short retention, from request ${after + 1} on`, async () => {
+        Object.assign(endpoint.store.group(group), { retentionInDays: 7 });
+        deliver([{ ...busiest.events[0]!, timestamp: Date.now() }]);
+        endpoint.faults.add({ kind: 'throttling' }, { operation, after, next: 8 });
+        assert.match((await runCached(audit)).stdout, /keeps events for only 7 days/);
       });
+
+    it('says on standard error what audit could not test', async () => {
+      endpoint.faults.add({ kind: 'throttling' }, { operation });
+      const { stderr } = await runCached(audit);
+      assert.match(stderr, /the cache estimates which events have expired/);
+      assert.match(stderr, /retention and deletion protection were not tested/);
+    });
+
+    it('keeps trying only in the run that first sees a deleted stream', async () => {
+      deliver(busiest.events);
+      await runCached();
+      endpoint.store.deleteStream(group, busiest.name);
+      endpoint.faults.add({ kind: 'throttling' }, { operation });
+      assert.match((await runCached()).stderr, /Still trying/);
+      assert.doesNotMatch((await runCached()).stderr, /Still trying/);
+    });
   });
 
   it('does not answer from the cache alone when new events cannot be fetched', async () => {
