@@ -21,7 +21,8 @@ import { isEndpoint, isRegion } from '../../sources/connections/connectionCheck'
 import type { AwsConnection } from '../../sources/model/connection';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, listAllStreams } from '../../sources/model/logSource';
-import type { Cluster, StreamName } from '../../sources/model/logGroup';
+import { type Cluster, clusterFromLogGroup, type StreamName } from '../../sources/model/logGroup';
+import { findWhyUnlogged } from '../../sources/noLogs/unloggedCluster';
 import { type CommandArgs, type CliOption, stringValue, stringValues } from '../command';
 import { printNote, type Io } from '../io';
 import { explainMissingChunk } from '../process/missingChunk';
@@ -171,8 +172,9 @@ export async function connectToCloudWatch(
       if (error instanceof HumanError && !signal?.aborted) throw error;
     });
   }
-  return new CloudWatchSource(connection, {
+  const source: LogSource = new CloudWatchSource(connection, {
     arns,
+    explainUnlogged: (logGroup) => explainUnlogged(source, clusterFromLogGroup(logGroup)),
     onSharedName: (name, account, others) => {
       const sentence =
         'Reading {0} in account {1}. For another account’s log group of that name, use its ARN: {2}';
@@ -182,6 +184,15 @@ export async function connectToCloudWatch(
     ...(io.rates && { rates: io.rates }),
     ...options,
   });
+  return source;
+}
+
+/** An error message waits no longer for CloudHSM, which a private network may not reach. */
+const unloggedTimeoutMs = 5000;
+
+async function explainUnlogged(source: LogSource, cluster: Cluster): Promise<string | undefined> {
+  if (!cluster.name.startsWith('cluster-')) return undefined;
+  return findWhyUnlogged(source, cluster, AbortSignal.timeout(unloggedTimeoutMs));
 }
 
 /** One sign-in serves all groups of a run. The signal is that of the latest group. */

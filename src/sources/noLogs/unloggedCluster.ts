@@ -21,15 +21,24 @@ export async function explainIfUnlogged(
     return await listing;
   } catch (error) {
     if (!isMissingGroup(error)) throw error;
-    const health = await source.health?.();
-    const facts = await health?.facts(cluster, signal).catch(() => undefined); // report the first error
+    const reason = await findWhyUnlogged(source, cluster, signal);
     signal.throwIfAborted();
     const { logGroup } = cluster;
     const { message, cause, summary, connection } = error;
-    const isListed = facts !== undefined && facts.state !== 'DELETED';
-    const sentence = isListed ? describeUnlogged(facts, logGroup) : message;
-    throw new HumanError(sentence, 'checkLogs', { cause, summary, connection, logGroup });
+    throw new HumanError(reason ?? message, 'checkLogs', { cause, summary, connection, logGroup });
   }
+}
+
+/** Explains why a cluster has no log group; undefined if CloudHSM does not list it, or cannot be asked. */
+export async function findWhyUnlogged(
+  source: LogSource,
+  cluster: Cluster,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const health = await source.health?.();
+  const facts = await health?.facts(cluster, signal).catch(() => undefined); // the caller reports the missing group
+  const isListed = facts !== undefined && facts.state !== 'DELETED';
+  return isListed ? describeUnlogged(facts, cluster.logGroup) : undefined;
 }
 
 /** Whether listing a log group's streams failed because there is no such log group. */

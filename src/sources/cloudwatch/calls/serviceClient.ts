@@ -22,6 +22,8 @@ export interface CallTarget<Name = AwsOperation> extends Pick<AwsCall, 'logGroup
 export interface ServiceClientOptions extends ClientOptions {
   /** Looks up the active profile, to explain credential errors. */
   readonly findProfile?: (name?: string) => Promise<ProfileInUse>;
+  /** Explains a missing log group with what CloudHSM knows of its cluster. */
+  readonly explainUnlogged?: (logGroup: string) => Promise<string | undefined>;
   /** Called with the IAM action when a request begins. Its result is called if that succeeds. */
   readonly watchRequest?: (connection: string, action: string) => (() => void) | undefined;
 }
@@ -126,10 +128,14 @@ export class ServiceClient<Api> {
   ): Promise<unknown> {
     const connection = await this.connection(opened);
     const isGone = classifyAwsError(awsErrorOf(error), connection) === 'logGroupGone';
-    const similarGroups = isGone
-      ? await this.findSimilarGroups?.(target.logGroup ?? '')
-      : undefined;
-    const call = { ...target, connection, similarGroups };
+    const { logGroup = '' } = target;
+    const [similarGroups, whyUnlogged] = isGone
+      ? await Promise.all([
+          this.findSimilarGroups?.(logGroup),
+          this.options.explainUnlogged?.(logGroup),
+        ])
+      : [];
+    const call = { ...target, connection, similarGroups, whyUnlogged };
     // The profile only improves the message.
     const profile = (this.options.findProfile ?? findProfileInUse)(this.given.profile);
     return explainAwsError(error, call, await profile.catch(() => undefined));

@@ -244,6 +244,8 @@ export interface AwsCall {
   readonly logStream?: string;
   /** If the log group does not exist: those whose names contain its name. */
   readonly similarGroups?: readonly string[] | undefined;
+  /** If the log group does not exist, but its cluster does: the explanation. */
+  readonly whyUnlogged?: string | undefined;
 }
 
 /** A request for credentials, with the region and endpoint of its own service. */

@@ -82,12 +82,14 @@ export function explainMissingGroup({
   logGroup = '',
   connection,
   similarGroups = [],
+  whyUnlogged,
 }: AwsCall): ErrorAdvice {
   const fact = l10n.t('Log group {0} does not exist in region {1}.', logGroup, connection.region);
   if (similarGroups.length > 0) {
     const names = similarGroups.slice(0, maxSimilarGroups).join(', ');
     return `${fact} ${l10n.t('That name is part of {0}. Use the whole name.', names)}`;
   }
+  if (whyUnlogged !== undefined) return whyUnlogged;
   const advice = l10n.t(
     'It may have been deleted, or belong to another account or region: check {0}.',
     connection.byOptions === true
