@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { parseAmount } from '../../cluster/findings/rules/values';
 import { printable, quoted } from '../../log/text/printable';
 import { buildClientSettings } from '../../sources/cloudwatch/calls/clientSettings';
+import { RequestLog } from '../../sources/cloudwatch/calls/requestLog';
 import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
 import type { ProcessInput } from '../../sources/cloudwatch/credentials/credentialProcess';
 import { SignInNeeded } from '../../sources/cloudwatch/credentials/environmentFallback';
@@ -63,6 +64,7 @@ export const connectionOptions: Readonly<Record<string, CliOption>> = {
   'linked-accounts': {
     about: () => l10n.t('include clusters in accounts that this account monitors'),
   },
+  debug: { about: () => l10n.t('list each request to AWS on standard error') },
 };
 
 export const cacheOption: CliOption = {
@@ -163,7 +165,8 @@ export async function connectToCloudWatch(
   process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true';
   const settings = environmentProxy();
   const proxy = () => (hasProxy(settings) ? proxyChoice(() => settings) : undefined);
-  const options = { mfa: sessionsOf(io, signal), proxy };
+  const requestLog = args.values.debug === true ? requestLogOf(io) : undefined;
+  const options = { mfa: sessionsOf(io, signal), proxy, requestLog };
   if (io.ask && signIn === 'process' && !found?.asksForMfa) {
     // Later, the progress line would erase the process's prompt.
     const { credentials } = await buildClientSettings(connection, options);
@@ -193,6 +196,13 @@ const unloggedTimeoutMs = 5000;
 async function explainUnlogged(source: LogSource, cluster: Cluster): Promise<string | undefined> {
   if (!cluster.name.startsWith('cluster-')) return undefined;
   return findWhyUnlogged(source, cluster, AbortSignal.timeout(unloggedTimeoutMs));
+}
+
+/** One for each run, so that it names the credentials once. */
+const requestLogs = new WeakMap<object, RequestLog>();
+
+function requestLogOf(io: Pick<Io, 'complain'>): RequestLog {
+  return getOrAdd(requestLogs, io, () => new RequestLog((line) => printNote(io, `debug: ${line}`)));
 }
 
 /** One sign-in serves all groups of a run. The signal is that of the latest group. */

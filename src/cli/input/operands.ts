@@ -38,7 +38,7 @@ export function isWithin(inner: string, folder: string): boolean {
 /** Whether an operand that exists locally was probably meant as a log group. */
 function isAmbiguous(operand: string, { values }: CommandArgs): boolean {
   const asksAws = ['cache', ...Object.keys(connectionOptions)].some(
-    (name) => values[name] !== undefined,
+    (name) => name !== 'debug' && values[name] !== undefined,
   );
   return (asksAws ? logGroupPattern : clusterId).test(operand);
 }

@@ -14,6 +14,7 @@ import {
   buildClientSettings,
   rejectEmptyResponses,
 } from './calls/clientSettings';
+import { observeRequests } from './calls/requestObservers';
 import { isLogsEndpoint, type ServiceConnection } from './calls/serviceConnection';
 
 /** The CloudWatch Logs operations we call. All are read-only. */
@@ -55,6 +56,7 @@ export async function openLogsApi(
       // AWS serves live tail from a separate host. A custom endpoint has only one.
       disableHostPrefix: target.endpoint !== undefined,
     });
+    observeRequests(client.middlewareStack, connection.region, options?.requestLog);
     rejectEmptyResponses(client.middlewareStack);
     // Innermost, so it sees every attempt. The caller sees only the last.
     client.middlewareStack.add(
@@ -92,14 +94,13 @@ export async function openLogsApi(
   return {
     DescribeLogGroups: bindSdkCommand(client, DescribeLogGroupsCommand),
     DescribeLogStreams: bindSdkCommand(client, DescribeLogStreamsCommand),
-    GetLogEvents: async (
+    GetLogEvents: (
       request: GetLogEventsRequest,
       signal?: AbortSignal,
     ): Promise<GetLogEventsResponse> => {
       const command = new GetLogEventsCommand(request);
-      const events = interceptEvents(command);
-      const answer = await sendSdkCommand(client, command, signal);
-      return { ...answer, events: events() };
+      interceptEvents(command);
+      return sendSdkCommand(client, command, signal);
     },
     StartLiveTail: (request: StartLiveTailRequest, signal?: AbortSignal) => {
       const command = new StartLiveTailCommand(request);

@@ -52,7 +52,8 @@ export async function openRegionSearch(
   const credentials = await resolveCredentials(connection, options);
   return async (region, signal) => {
     const regional = { ...connection, region };
-    const source = new CloudWatchSource(regional, { proxy: options.proxy, credentials });
+    const { proxy, requestLog } = options;
+    const source = new CloudWatchSource(regional, { proxy, requestLog, credentials });
     const ending = new AbortController();
     const until = AbortSignal.any([signal, ending.signal]);
     try {

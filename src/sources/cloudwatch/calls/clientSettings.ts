@@ -4,6 +4,7 @@ import { MfaSessions } from '../credentials/mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import { noEndpointVariants, type ServiceConnection } from './serviceConnection';
 import { quietLogger } from './quietLogger';
+import type { RequestLog } from './requestLog';
 import { nonEmpty, readProfileSettings } from '../credentials/profiles';
 
 /** In ms. A page is at most 1 MB, so a healthy connection finishes long before. */
@@ -19,6 +20,7 @@ export interface ClientOptions {
   readonly renewals?: () => number;
   /** Replaces the credentials of the connection's profile. */
   readonly credentials?: AwsCredentialIdentityProvider;
+  readonly requestLog?: RequestLog | undefined;
   /** Omit if there is no way to prompt for a code. */
   readonly mfa?: MfaSessions | undefined;
   /**
@@ -34,7 +36,7 @@ export interface ClientOptions {
  */
 export async function buildClientSettings(
   connection: ServiceConnection,
-  { mfa = new MfaSessions(), proxy, renewals, credentials }: ClientOptions = {},
+  { mfa = new MfaSessions(), proxy, renewals, credentials, requestLog }: ClientOptions = {},
 ) {
   const { region, profile, endpoint } = connection;
   const { own } = await readProfileSettings(profile);
@@ -56,7 +58,8 @@ export async function buildClientSettings(
     ...transport,
     logger: quietLogger,
     ...(profile !== undefined && { profile }),
-    credentials: credentials ?? (await mfa.credentials(connection, transport, renewals?.())),
+    credentials:
+      credentials ?? (await mfa.credentials(connection, transport, renewals?.(), requestLog)),
     ...(endpoint !== undefined && { endpoint, ...noEndpointVariants }),
     ignoreConfiguredEndpointUrls: true, // `serviceConnection` resolved them
   };

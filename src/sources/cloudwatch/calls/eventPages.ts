@@ -15,9 +15,9 @@ interface RawResponse {
 /**
  * Extracts a page's events before the SDK copies each one member by member, the costliest step of a
  * fetch. The SDK still gets the rest of the response and all error responses.
- * @returns a getter for the events, valid once the command has resolved
+ * The events are then put back into its output.
  */
-export function interceptEvents(command: GetLogEventsCommand): () => OutputLogEvent[] | undefined {
+export function interceptEvents(command: GetLogEventsCommand): void {
   let events: OutputLogEvent[] | undefined;
   command.middlewareStack.add(
     (next) => async (request) => {
@@ -35,7 +35,14 @@ export function interceptEvents(command: GetLogEventsCommand): () => OutputLogEv
     },
     { step: 'deserialize', priority: 'low', name: 'eventsTaken' },
   );
-  return () => events;
+  command.middlewareStack.add(
+    (next) => async (request) => {
+      const result = await next(request);
+      if (result.output !== undefined) result.output.events = events ?? [];
+      return result;
+    },
+    { step: 'deserialize', priority: 'high', name: 'eventsReturned' },
+  );
 }
 
 /** @throws if the connection breaks */

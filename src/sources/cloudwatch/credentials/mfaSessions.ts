@@ -3,6 +3,7 @@ import type { AwsCredentialIdentityProvider as Provider } from '@smithy/types';
 import { printable } from '../../../log/text/printable';
 import type { AwsConnection } from '../../model/connection';
 import { HumanError } from '../../humanError';
+import type { RequestLog } from '../calls/requestLog';
 import type { ProcessInput, ProcessResult } from './credentialProcess';
 import {
   EnvironmentFallback,
@@ -57,7 +58,12 @@ export class MfaSessions {
   }
 
   /** @param renewals when it changes, a credential process runs again, unless it leads to MFA */
-  async credentials(connection: AwsConnection, transport: SignInTransport, renewals = 0) {
+  async credentials(
+    connection: AwsConnection,
+    transport: SignInTransport,
+    renewals = 0,
+    requestLog?: RequestLog,
+  ) {
     const inUse = await findProfileInUse(connection.profile);
     const { createCredentialProvider, environmentKeys } = await loadSignIn();
     const fresh = await createCredentialProvider(connection, transport, {
@@ -67,10 +73,15 @@ export class MfaSessions {
       shellUse: this.shellUse,
       shellFailures: this.shellFailures,
       ssoFailures: this.ssoFailures,
+      requestLog,
     });
     const provider = await this.share(fresh, inUse, renewals);
     if (fresh === environmentKeys || !hasExportedSession(connection)) return provider;
-    return this.fallback.wrap(provider, environmentKeys, inUse.name, connection.region);
+    const exportedKeys: Provider = () => {
+      requestLog?.credentials({ source: 'environment' });
+      return environmentKeys();
+    };
+    return this.fallback.wrap(provider, exportedKeys, inUse.name, connection.region);
   }
 
   /** Call it when the user acts. Until then, a dismissed prompt does not return, and a failed shell is not tried again. */

@@ -9,6 +9,8 @@ import { hourSeconds } from '../../../log/time/units';
 import type { AwsConnection } from '../../model/connection';
 import type { SignInService } from '../calls/awsServices';
 import { quietLogger } from '../calls/quietLogger';
+import type { RequestLog } from '../calls/requestLog';
+import { observeSignIn } from '../calls/requestObservers';
 import {
   isLogsEndpoint,
   noEndpointVariants,
@@ -42,6 +44,7 @@ interface Interaction extends ProcessHost {
   readonly mfaCodeProvider: ((device: string) => Promise<string>) | undefined;
   /** By the name of the SSO session. */
   readonly ssoFailures: Map<string, NotedFailure>;
+  readonly requestLog?: RequestLog | undefined;
 }
 
 /** What the providers of one profile share. */
@@ -68,14 +71,20 @@ export async function createCredentialProvider(
   interaction: Interaction,
 ): Promise<Provider> {
   const { region, profile } = connection;
-  const { warn } = interaction;
+  const { warn, requestLog } = interaction;
   const files = await readAwsConfiguration();
   if (await usesEnvironmentKeys(profile)) {
     files.warnings.forEach(warn);
+    requestLog?.credentials({ source: 'environment' });
     return environmentKeys;
   }
   const inUse = await findProfileInUse(profile);
   const chain = resolveRoleChain(inUse, files, warn);
+  requestLog?.credentials({
+    source: inUse.signIn ?? 'instance', // the last that the SDK tries
+    profile: inUse.found?.name,
+    ...(chain.roles.length > 0 && { roles: chain.roles.length }),
+  });
   const usesSts = chain.roles.length > 0 || inUse.signIn === 'webIdentity';
   const bare = withoutEndpoint(connection, chain.roles[0]?.values.region ?? region);
   const resolved = usesSts ? await resolveEndpoint(bare, 'sts') : bare;
@@ -87,6 +96,7 @@ export async function createCredentialProvider(
       ...(sts.endpoint && { endpoint: sts.endpoint, ...noEndpointVariants }),
       ignoreConfiguredEndpointUrls: true,
       logger,
+      extensions: observeSignIn(requestLog),
     };
     const { sessions } = files;
     return fromRoleChain(chain, { ...interaction, connection, transport, sessions, clientConfig });
@@ -177,6 +187,10 @@ function withOwnCredentials(
       // An outage or a refused role is no reason to use old keys.
       const isUnusable = needsSignIn(error) || asksForSignIn(error);
       if (!isUnusable && !(hasProcess && tried === 'sso')) throw error;
+      interaction.requestLog?.credentials({
+        source: hasProcess ? 'process' : 'keys',
+        profile: name,
+      });
       const credentials = await fallback();
       interaction.warn(l10n.t(sentence, name));
       return credentials;
@@ -273,7 +287,7 @@ interface SignInSettings {
  */
 function fromSettings(
   from: (options: object) => Provider,
-  { connection, transport: { requestHandler } }: SignInContext,
+  { connection, transport: { requestHandler }, requestLog }: SignInContext,
   { services, region = connection.region, lines, noted }: SignInSettings,
 ): Provider {
   return async (caller) => {
@@ -285,7 +299,12 @@ function fromSettings(
     );
     const configFilepath = randomUUID();
     const create = (logger: Logger): Provider => {
-      const clientConfig = { requestHandler, logger, ...(isCustom && noEndpointVariants) };
+      const clientConfig = {
+        requestHandler,
+        logger,
+        extensions: observeSignIn(requestLog),
+        ...(isCustom && noEndpointVariants),
+      };
       return from({ ...noFiles, clientConfig, profile: 'default', configFilepath });
     };
     externalDataInterceptor.interceptFile(configFilepath, ['[default]', ...lines].join('\n'));

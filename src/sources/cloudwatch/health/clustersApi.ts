@@ -6,6 +6,7 @@ import {
   buildClientSettings,
   rejectEmptyResponses,
 } from '../calls/clientSettings';
+import { observeRequests } from '../calls/requestObservers';
 import type { ServiceConnection } from '../calls/serviceConnection';
 
 /** The only CloudHSM operation we call. Read-only. */
@@ -30,6 +31,7 @@ export async function openClustersApi(connection: ServiceConnection, options?: C
         ? usual({ ...asked, UseDualStack: true })
         : usual(asked),
   });
+  observeRequests(client.middlewareStack, connection.region, options?.requestLog);
   rejectEmptyResponses(client.middlewareStack);
   return { DescribeClusters: bindSdkCommand(client, DescribeClustersCommand) };
 }

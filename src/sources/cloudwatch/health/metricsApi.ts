@@ -1,4 +1,5 @@
 import { bindSdkCommand, type ClientOptions, buildClientSettings } from '../calls/clientSettings';
+import { observeRequests } from '../calls/requestObservers';
 import type { ServiceConnection } from '../calls/serviceConnection';
 
 /** The CloudWatch operations for cluster health. All are read-only. */
@@ -20,6 +21,7 @@ export async function openMetricsApi(connection: ServiceConnection, options?: Cl
     ...(await buildClientSettings(connection, options)),
     protocol: TolerantJson1_0,
   });
+  observeRequests(client.middlewareStack, connection.region, options?.requestLog);
   return {
     ListMetrics: bindSdkCommand(client, ListMetricsCommand),
     GetMetricData: bindSdkCommand(client, GetMetricDataCommand),

@@ -4,6 +4,7 @@ import {
   buildClientSettings,
   rejectEmptyResponses,
 } from '../calls/clientSettings';
+import { observeRequests } from '../calls/requestObservers';
 import type { ServiceConnection } from '../calls/serviceConnection';
 
 /** The only IAM operation we call. Read-only. */
@@ -24,6 +25,7 @@ export async function openRolesApi(connection: ServiceConnection, options?: Clie
       url: usual(asked).url,
     }),
   });
+  observeRequests(client.middlewareStack, connection.region, options?.requestLog);
   rejectEmptyResponses(client.middlewareStack);
   return { GetRole: bindSdkCommand(client, GetRoleCommand) };
 }

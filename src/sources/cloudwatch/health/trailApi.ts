@@ -4,6 +4,7 @@ import {
   buildClientSettings,
   rejectEmptyResponses,
 } from '../calls/clientSettings';
+import { observeRequests } from '../calls/requestObservers';
 import type { ServiceConnection } from '../calls/serviceConnection';
 
 /** The only CloudTrail operation we call. Read-only. */
@@ -21,6 +22,7 @@ export async function openTrailApi(connection: ServiceConnection, options?: Clie
     ...(await buildClientSettings(connection, options)),
     protocol: TolerantJson1_1,
   });
+  observeRequests(client.middlewareStack, connection.region, options?.requestLog);
   rejectEmptyResponses(client.middlewareStack);
   return { LookupEvents: bindSdkCommand(client, LookupEventsCommand) };
 }

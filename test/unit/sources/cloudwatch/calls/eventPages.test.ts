@@ -5,11 +5,11 @@ import { interceptEvents } from '../../../../../src/sources/cloudwatch/calls/eve
 /** Returns the body that the SDK receives and the extracted events. */
 async function intercept(body: string) {
   const command = new GetLogEventsCommand({ logStreamName: 'hsm-a' });
-  const events = interceptEvents(command);
+  interceptEvents(command);
   const response = { statusCode: 200, body: Buffer.from(body) };
   const answer = () => Promise.resolve({ response, output: { $metadata: {} } });
-  await command.middlewareStack.resolve(answer, {})({ input: command.input });
-  return { events: events(), rest: response.body.toString() };
+  const { output } = await command.middlewareStack.resolve(answer, {})({ input: command.input });
+  return { events: (output as { events?: unknown }).events, rest: response.body.toString() };
 }
 
 describe('a page of events', () => {
@@ -27,7 +27,7 @@ describe('a page of events', () => {
   ] as const) {
     it(`is left to the SDK to reject if the body is ${what}`, async () => {
       const { events, rest } = await intercept(body);
-      assert.equal(events, undefined);
+      assert.deepEqual(events, []);
       assert.equal(rest.trim(), body);
       assert.throws(() => JSON.parse(rest), SyntaxError);
       assert.ok(rest.length > 0); // the SDK would accept an empty body

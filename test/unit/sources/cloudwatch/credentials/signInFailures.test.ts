@@ -210,6 +210,20 @@ describe('a sign-in', () => {
   }
 
   for (const [kind, [settings, service]] of Object.entries(kinds)) {
+    it(`with ${kind} is logged by --debug, without its secrets @slow`, async () => {
+      files.setEnvironment({ AWS_ENDPOINT_URL: services.url });
+      await files.writeConfig(`[profile p]\n${await settings()}`);
+      const args = ['clusters', '--profile', 'p', '--region', 'eu-west-1', '--debug'];
+      const { stderr } = await runCommand(args, {});
+      const logged = stderr.match(/(?<=debug: ).*/g)?.join('\n') ?? '';
+      assert.match(logged, /^credentials source=\w+( roles=1)? profile="p"(\nrequest .*)+$/);
+      assert.doesNotMatch(logged, /not-shown|ISSUED|AKIA|session|token|111122223333|\?/);
+      const sent = services.requests.filter((one) => !/\/(?:latest|container)/.test(one));
+      const operations = logged.match(/(?<=operation=)\w+/g) ?? [];
+      const ofSts = (all: readonly string[]) => all.filter((one) => one.startsWith('Assume'));
+      assert.deepEqual([operations.length, ofSts(operations)], [sent.length, ofSts(sent)]);
+    });
+
     for (const [fault, [start, cause, stderrPattern]] of Object.entries(faults)) {
       it(`with ${kind} names ${fault} as the cause, in the tree and in the terminal @slow`, async function () {
         files.setEnvironment({ AWS_ENDPOINT_URL: await start(this) });
