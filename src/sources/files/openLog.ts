@@ -235,8 +235,12 @@ async function recognise(
       isOther && head.length < headLength ? undefined : detectContainer(text, goesOn);
     if (container !== undefined) return { head, container };
     if (goesOn && !isOther) continue;
-    const damage = detectUnsupportedFormat(head);
+    const fallback = fallbackContainer(text);
+    // JSON is read even if its events begin later, as after the other columns of a data frame.
+    const damage = detectUnsupportedFormat(
+      fallback.name === 'json' ? head.subarray(0, headLength) : head,
+    );
     if (damage !== undefined) reading.note({ kind: 'damaged', location: undefined, damage });
-    return { head, container: fallbackContainer(text) };
+    return { head, container: fallback };
   }
 }

@@ -296,4 +296,10 @@ describe('opening a log', () => {
       ['pythonCells'],
     );
   });
+
+  it('reports no damage in JSON whose events follow a long column of times', async () => {
+    const frame = { timestamp: Array(6000).fill(1_780_390_800_000), message: storedMessages };
+    const read = await readAll(await openLog(write('frame.json', JSON.stringify(frame))));
+    assert.deepEqual([read.records.length, read.log.reading.damaged], [storedMessages.length, []]);
+  });
 });
