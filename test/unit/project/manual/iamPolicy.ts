@@ -33,14 +33,14 @@ const prefixes: Readonly<Record<string, string>> = {
 
 /** The action of every command that the product imports from the SDK. */
 function listSentActions(): readonly string[] {
-  const source = readdirSync('src/sources/cloudwatch', { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts'))
-    .map((file) => readFileSync(`src/sources/cloudwatch/${file}`, 'utf8'))
-    .join('');
-  return [...source.matchAll(/import \{([^}]+)\} from '@aws-sdk\/client-([\w-]+)'/g)].flatMap(
-    ([, names = '', client = '']) =>
-      Array.from(names.matchAll(/(\w+)Command\b/g), ([, name]) => `${prefixes[client]}:${name}`),
-  );
+  return readdirSync('src/sources/cloudwatch', { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?:Api|eventPages)\.ts$/.test(file))
+    .flatMap((file) => {
+      const source = readFileSync(`src/sources/cloudwatch/${file}`, 'utf8');
+      const [, client = ''] = /'@aws-sdk\/client-([\w-]+)'/.exec(source) ?? [];
+      const commands = source.matchAll(/\b([A-Z]\w+)Command\b/g);
+      return Array.from(commands, ([, name]) => `${prefixes[client]}:${name}`);
+    });
 }
 
 /** The policy must allow each request of the product on its resources, and say nothing else. */
