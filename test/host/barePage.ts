@@ -18,13 +18,15 @@ export interface BarePageOptions {
   readonly theme?: PageTheme;
   /** The page's saved state. */
   readonly state?: unknown;
+  /** The notice for unanswered pings. Without it, the page sends none. */
+  readonly silentHost?: string;
 }
 
 /** @param script the page's bundle */
 export async function openBarePage<To, From>(
   browser: Browser,
   script: string,
-  { size, theme = 'dark', state }: BarePageOptions,
+  { size, theme = 'dark', state, silentHost }: BarePageOptions,
 ): Promise<BarePage<To, From>> {
   const page = await browser.newPage({ viewport: size, locale: 'en-US' });
   page.on('pageerror', (error) => console.error('The page failed:', error));
@@ -50,6 +52,10 @@ export async function openBarePage<To, From>(
       setState: (next: unknown) => (scope.kept = next),
     });
   }, state);
+  if (silentHost !== undefined)
+    await page.evaluate(
+      `document.documentElement.dataset.silentHost = ${JSON.stringify(silentHost)}`,
+    );
   await page.addScriptTag({ content: await readFile(script, 'utf8') });
   return {
     page,

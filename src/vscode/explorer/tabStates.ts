@@ -2,8 +2,6 @@ import type * as vscode from 'vscode';
 import type { PageState } from '../../webview/explorer/messages';
 
 const key = 'explorer tabs';
-/** Scrolling changes a state with every frame. */
-const writeDelayMs = 200;
 
 /** Identifies a tab across extension hosts, as far as VS Code allows. */
 export interface TabPosition {
@@ -19,7 +17,6 @@ interface SavedTab extends TabPosition {
 export class TabStates {
   /** The most recently saved comes last. */
   private saved: readonly SavedTab[];
-  private timer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly workspaceState: Pick<vscode.Memento, 'get' | 'update'>,
@@ -50,9 +47,6 @@ export class TabStates {
 
   private write(saved: readonly SavedTab[]): void {
     this.saved = saved;
-    this.timer ??= setTimeout(() => {
-      this.timer = undefined;
-      this.workspaceState.update(key, this.saved).then(undefined, this.logError);
-    }, writeDelayMs);
+    this.workspaceState.update(key, saved).then(undefined, this.logError);
   }
 }

@@ -139,14 +139,16 @@ function createCloudWatchTests(
     },
     async hostRestarted() {
       await openLive();
+      log.addTwoEvents();
+      await waitForCount(events + 2, '.*None missing.*charges');
       await lab.restartHost();
       await notice().waitFor();
       await waitForLive('off');
-      await waitForCount(events, '(?!.*(?:None missing|charges))');
+      await waitForCount(events + 2, '(?!.*(?:None missing|charges))');
       await takePicture(window(), 'explorer-host-gone');
       log.addTwoEvents();
       await open();
-      await waitForState(events + 2);
+      await waitForState(events + 4);
       await waitForLive('on');
       await explorer.waitForCoverage('Polling');
       assert.deepEqual([await countTabs(), countStartedSessions()], [1, 1]);

@@ -1,0 +1,56 @@
+import * as assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import type { Browser } from 'playwright-core';
+import { explorerStrings } from '../../../src/webview/explorer/explorerStrings';
+import type { FromPage, PageState, ToPage } from '../../../src/webview/explorer/messages';
+import { incident } from '../../fixtures/explorerPages';
+import { type BarePageOptions, openBarePage } from '../../host/barePage';
+import { launchBrowser } from '../../host/browser';
+import { projectRoot } from '../../host/projectPaths';
+
+describe('the page of an interrupted explorer, in a browser of its own', () => {
+  let browser: Browser;
+  before(async () => {
+    browser = await launchBrowser();
+  });
+  after(() => browser.close());
+
+  async function open(search: string, options: Partial<BarePageOptions>) {
+    const script = path.join(projectRoot, 'dist', 'explorer.js');
+    const view = await openBarePage<ToPage, FromPage>(browser, script, {
+      size: { width: 970, height: 710 },
+      ...options,
+    });
+    await view.send({ type: 'strings', strings: explorerStrings() });
+    await view.send({
+      type: 'overview',
+      overview: { ...incident, search, live: 'on' },
+      top: 0,
+      selected: undefined,
+    });
+    return view;
+  }
+
+  it('withdraws its notice, and is live again, once a busy host answers', async () => {
+    const view = await open('', { silentHost: 'No answer' });
+    const { page } = view;
+    const [notice, live] = [page.getByText('No answer'), page.locator('.live .dot.on')];
+    await notice.waitFor();
+    assert.equal(await live.count(), 0);
+    await view.send({ type: 'ping' });
+    assert.deepEqual([await notice.count(), await live.count()], [0, 1]);
+  });
+
+  it('goes back within the tab on a trail that 0.8.0 saved from a stream’s tab', async () => {
+    const file = path.join(projectRoot, 'test', 'fixtures', 'released', 'explorerState-0.8.0.json');
+    const state = JSON.parse(await readFile(file, 'utf8')) as PageState;
+    const view = await open(state.search, { state });
+    const { page } = view;
+    await page.getByRole('button', { name: 'Back to Findings' }).click();
+    assert.deepEqual(
+      (await view.sent()).filter(({ type }) => type === 'search'),
+      [{ type: 'search', text: 'failed' }],
+    );
+  });
+});
