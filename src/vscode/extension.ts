@@ -13,6 +13,7 @@ import {
   resultScheme,
   explorerViewTypes,
   exploreSelected,
+  healthViewType,
 } from './addresses/schemes';
 import { ForeignDocumentHover } from './hovers/foreignDocumentHover';
 import { LanguageDetection } from './editor/languageDetection';
@@ -228,21 +229,8 @@ export async function activate({
     ),
   );
 
-  const explorers: vscode.CustomReadonlyEditorProvider<ExplorerDocument> = {
-    openCustomDocument: async (uri) =>
-      (await (await workbench()).explorers()).openCustomDocument(uri),
-    resolveCustomEditor: async (document, panel) =>
-      (await (await workbench()).explorers()).resolveCustomEditor(document, panel),
-  };
-  for (const viewType of explorerViewTypes) {
-    subscriptions.push(
-      vscode.window.registerCustomEditorProvider(viewType, explorers, {
-        supportsMultipleEditorsPerDocument: true,
-      }),
-    );
-  }
-
   subscriptions.push(
+    registerPages(workbench),
     vscode.window.registerUriHandler({
       handleUri: async (uri) => {
         await (await workbench()).run('openLink', [uri]);
@@ -266,6 +254,28 @@ export async function activate({
     };
     subscriptions.push(vscode.commands.registerCommand(command, run));
   }
+}
+
+/** Registers the tabs that show a web page, which VS Code also restores after a reload. */
+function registerPages(workbench: () => Promise<Workbench>): vscode.Disposable {
+  const explorers: vscode.CustomReadonlyEditorProvider<ExplorerDocument> = {
+    openCustomDocument: async (uri) =>
+      (await (await workbench()).explorers()).openCustomDocument(uri),
+    resolveCustomEditor: async (document, panel) =>
+      (await (await workbench()).explorers()).resolveCustomEditor(document, panel),
+  };
+  return vscode.Disposable.from(
+    ...explorerViewTypes.map((viewType) =>
+      vscode.window.registerCustomEditorProvider(viewType, explorers, {
+        supportsMultipleEditorsPerDocument: true,
+      }),
+    ),
+    vscode.window.registerWebviewPanelSerializer(healthViewType, {
+      deserializeWebviewPanel: async (panel, state) => {
+        await (await workbench()).run('restoreHealth', [panel, state]);
+      },
+    }),
+  );
 }
 
 /** A row's menu passes the row, and the selection or undefined. The palette passes nothing. */

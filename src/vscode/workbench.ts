@@ -2,8 +2,8 @@ import * as vscode from 'vscode';
 import { LoadQueue } from '../answers/loaders/loadQueue';
 import { chosenColumns } from '../log/export/decodedColumns';
 import { Locale } from '../log/time/moments';
+import { openAwsAccess } from './awsAccess';
 import { Assistants } from './assistants/assistants';
-import { askForMfaCode, showSignInWarning } from './ui/credentialPrompts';
 import type { CommandHandler, CommandContext } from './commands/context';
 import { TeamRules, defaultRulesFile } from './problems/teamRules';
 import { withErrorReporting } from './commands/errorReporting';
@@ -16,12 +16,11 @@ import { SourceLogs } from './decodedText/sourceLogs';
 import { mergedName } from './addresses/tabName';
 import { exploreSelected, explorerScheme } from './addresses/schemes';
 import { storageKeyOf, findStreamArn } from './addresses/streamAddress';
-import { StreamDocuments, type FindSource } from './streams/streamDocuments';
+import { StreamDocuments } from './streams/streamDocuments';
 import { openWindowCache } from './streams/windowCache';
 import { createNoLogsDocuments } from './health/noLogsDocuments';
 import { createTrailDocuments } from './decodedText/trailDocuments';
 import { AuditDocuments } from './editor/reading/auditDocuments';
-import { editorProxy } from './platform/editorProxy';
 import type { ExplorerEditors } from './explorer/explorerEditors';
 import { HiddenProblems } from './problems/hiddenProblems';
 import { LargeLogStatus } from './editor/statusBar/largeLogStatus';
@@ -33,13 +32,8 @@ import { ClusterTree } from './tree/clusterTree';
 import { Favourites } from './tree/favourites';
 import { TreeTimeFormat } from './tree/itemText';
 import { systemClock } from '../sources/clock';
-import { CloudWatchSource } from '../sources/cloudwatch/cloudWatchSource';
-import { MfaSessions } from '../sources/cloudwatch/credentials/mfaSessions';
 import { listProfiles } from '../sources/cloudwatch/credentials/profiles';
-import { RequestRates } from '../sources/cloudwatch/calls/requestRates';
-import { Connections } from '../sources/connections/connections';
 import { openSavedText } from '../sources/files/savedText';
-import { LazySource } from '../sources/model/lazySource';
 import { LogListings } from './listings/logListings';
 import { getOrAdd } from '../log/collections/maps';
 import type { HandlerId } from './platform/commandIds';
@@ -87,28 +81,10 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const knownListings = new KnownListings(listings);
   const nowMs = (): number => Date.now();
   const showSample = new ConfigValue('showSample', true);
-  let renewals = 0;
-  const mfa = new MfaSessions(askForMfaCode, { warn: showSignInWarning });
-  const clientOptions = {
-    renewals: () => renewals,
-    mfa,
-    proxy: editorProxy,
-    onSharedName: warnOfSharedName,
-    rates: new RequestRates(systemClock),
-    watchRequest: (name: string, action: string) => tree.watchRequest(name, action),
-  };
-  const connections = new Connections(new ConfigValue<unknown>('connections', []), {
-    sample: sampleSource,
-    aws: (connection) => new CloudWatchSource(connection, clientOptions),
-  });
-  const sourceOf: FindSource = (name) => connections.source(name);
-  /** For views that read only when the user asks, and so may prompt for an MFA code again. */
-  const promptingSourceOf: FindSource = (name) => {
-    mfa.allowPrompts();
-    return sourceOf(name);
-  };
+  const access = openAwsAccess((name, action) => tree.watchRequest(name, action));
+  const { connections, retries, sourceOf, promptingSourceOf, allowPrompts } = access;
   const cache = openWindowCache(host, connections);
-  const streams = new StreamDocuments(promptingSourceOf, cache.streamStore, nowMs);
+  const streams = new StreamDocuments(access, cache.streamStore, nowMs, logError);
   const columnSetting = new ConfigValue<unknown>('decoded.columns', undefined);
   const columns = {
     get value() {
@@ -119,12 +95,13 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const logs = new SourceLogs(
     streams,
     (document) => audit.read(document),
-    async (source) => (await legacyDocuments.read(source))?.missing,
+    async (source) =>
+      streams.get(source)?.notice ??
+      (streams.get(source) ?? (await legacyDocuments.read(source)))?.missing,
   );
   const tailLimit = new ConfigValue<number>('tail.maxEvents', 10_000);
   const explored: ExploredSources = {
     hold: async (request) => (await explorers()).hold(request),
-    withIncidents: (search, sources) => openExplorers?.withIncidents(search, sources) ?? search,
     tailLimit: () => Math.max(100, tailLimit.value),
   };
   const logListings = new LogListings(
@@ -179,8 +156,14 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     const { HealthViews } = await import(
       /* webpackChunkName: "clusterHealth" */ './health/healthViews.js'
     );
-    const views = new HealthViews(extensionUri, promptingSourceOf, logError);
-    subscriptions.push(views);
+    const views = new HealthViews({
+      extensionUri,
+      sourceOf: promptingSourceOf,
+      retries,
+      workspaceState: state,
+      logError,
+    });
+    subscriptions.push(connections.onDidChange(() => views.connectionsChanged()));
     return views;
   });
   let openExplorers: ExplorerEditors | undefined;
@@ -196,7 +179,8 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       connections,
       workspaceState: state,
       createFetcher: cache.createFetcher,
-      onUserAction: () => mfa.allowPrompts(),
+      retries,
+      onUserAction: allowPrompts,
       loadQueue: new LoadQueue(),
       documents: logs,
       streams,
@@ -237,6 +221,11 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       tree.connectionsChanged();
       host.onSharingChanged();
     }),
+    retries,
+    retries.onRetry((connection) => {
+      streams.retryFailed(connection);
+      tree.retryFailed((_, { name }) => name === connection).catch(logError);
+    }),
     teamRules.onDidChange(host.onSharingChanged),
     showSample.onDidChange(() => tree.connectionsChanged()),
     // The user may have signed in or reconnected in another program.
@@ -251,13 +240,12 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   /** Cached, because a command may keep state between runs. */
   const handlers = new Map<HandlerId, CommandHandler>();
   const workbench: Workbench = {
-    connections,
+    ...access,
     showSample,
     tree,
     streams,
     trail,
     noLogs,
-    sourceOf,
     healthViews,
     explorers,
     activeExplorer: () => openExplorers?.active,
@@ -284,21 +272,19 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     largeLogs,
     log,
     profiles: listProfiles,
-    clientOptions,
-    renewCredentials: () => renewals++,
     locale: new Locale(nowMs, vscode.env.language),
     logError,
     run: async (id, args) => {
       const factory = (await loadCommandTable()).commandHandlers[id];
       const command = getOrAdd(handlers, id, () => factory(workbench));
       const attempt = () => {
-        mfa.allowPrompts();
+        allowPrompts();
         return command(...(args as never[]));
       };
       // An export goes on even if its tab is closed or reloaded meanwhile.
       const release = openExplorers?.active?.document.source.loading.loaded.hold?.();
       try {
-        return await withErrorReporting(attempt, logError)();
+        return await withErrorReporting(attempt, logError, retries)();
       } finally {
         release?.();
       }
@@ -313,21 +299,3 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
 const loadCommandTable = lazy(
   () => import(/* webpackChunkName: "commands" */ './commands/commandTable.js'),
 );
-
-/** Warns that a name is ambiguous: a tab, link or query may predate another account's log group of that name. */
-function warnOfSharedName(logGroup: string, account: string): void {
-  const sentence =
-    'Reading {0} in account {1}. Another account has a log group of that name: open it from the list of clusters.';
-  void vscode.window.showWarningMessage(vscode.l10n.t(sentence, logGroup, account));
-}
-
-function sampleSource(): LazySource {
-  return new LazySource(
-    lazy(async () => {
-      const { SampleSource } = await import(
-        /* webpackChunkName: "sample" */ '../sources/sample/sampleSource.js'
-      );
-      return new SampleSource();
-    }),
-  );
-}

@@ -103,6 +103,29 @@ export async function readGroupSafety(
   };
 }
 
+/** Whether any part could not be read. */
+export function hasUnreadParts(safety: GroupSafety): boolean {
+  const {
+    settings,
+    streams,
+    deletions,
+    retentionChanges,
+    protectionChanges,
+    clusterCalls,
+    keyStore,
+  } = safety;
+  const parts = [
+    settings,
+    streams,
+    deletions,
+    retentionChanges,
+    protectionChanges,
+    clusterCalls,
+    keyStore,
+  ];
+  return parts.some((part) => part?.unread !== undefined);
+}
+
 function areEventsArriving(streams: readonly LogStream[], nowMs: number): boolean {
   // A new stream may be listed without the times of its events.
   return streams.some(

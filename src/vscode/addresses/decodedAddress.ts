@@ -65,9 +65,9 @@ export function timelineOptionsOf(
   const parsed = parseSearch(search, clockOfNow(msToUsecs(nowMs)));
   return {
     duplicates: sources.some(({ scheme }) => scheme === explorerScheme) ? 'drop' : 'keep',
-    ...(search !== '' && { search: withIncidents?.(parsed, sources) ?? parsed }),
+    ...(search !== '' && { search: withIncidents?.(parsed) ?? parsed }),
   };
 }
 
-/** Looks up the `incident:` terms of a search in the explorer of some logs. */
-export type IncidentLookup = (search: Search, sources: readonly vscode.Uri[]) => Search;
+/** Looks up the `incident:` terms of a search. May return undefined if it has none. */
+export type IncidentLookup = (search: Search) => Search | undefined;

@@ -40,3 +40,5 @@ export const explorerViewTypes = ['cloudhsm.explorer', 'cloudhsm.explorer.file']
  * Code drops a row's arguments while redrawing it.
  */
 export const exploreSelected = '_cloudhsm.exploreSelected';
+
+export const healthViewType = 'cloudhsm.health';

@@ -125,7 +125,7 @@ async function readDecodedView(
   return {
     address,
     logs: decoded.logsOf(uri),
-    withIncidents: decoded.withIncidents,
+    withIncidents: () => decoded.incidentSearchOf(uri),
     event: view.eventAtOrBefore(editor.selection.active.line),
     selected: [...selectedLines(view, editor)],
     events,

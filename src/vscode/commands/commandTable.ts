@@ -24,7 +24,7 @@ import { saveAs } from './export/saveAs';
 import { writeAuditReport } from './export/writeAuditReport';
 import * as filterByCursor from './views/filterByCursor';
 import { goToRawEvent } from './goTo/goToRawEvent';
-import { showHealth } from './cluster/showHealth';
+import { restoreHealth, showHealth } from './cluster/showHealth';
 import type { CommandFactory } from './context';
 import * as foldAndHide from './views/foldAndHide';
 import * as assistants from './shareWithAssistants';
@@ -131,5 +131,6 @@ export const commandHandlers: Readonly<Record<HandlerId, CommandFactory>> = {
   'cloudhsm.writeSearchAlarm': alarms.writeSearchAlarm,
   offerExplorer: explorer.offerExplorer,
   openLink,
+  restoreHealth,
   saveAs,
 };

@@ -22,6 +22,7 @@ import type { ClientOptions } from '../../sources/cloudwatch/calls/clientSetting
 import type { AwsProfile } from '../../sources/cloudwatch/credentials/profiles';
 import type { TeamRules } from '../problems/teamRules';
 import type { Connections } from '../../sources/connections/connections';
+import type { ConnectionRetries } from '../platform/connectionRetries';
 import type { ConfigValue } from '../platform/configValue';
 
 /** Everything a command depends on. Tests pass a fake. */
@@ -70,6 +71,7 @@ export interface CommandContext {
   readonly clientOptions: ClientOptions;
   /** Makes every connection read its credentials again before its next request. */
   readonly renewCredentials: () => void;
+  readonly retries: Pick<ConnectionRetries, 'request'>;
 }
 
 /** Called by VS Code with the arguments of a menu, tree node or key binding. */

@@ -17,6 +17,7 @@ function isCancellation(error: unknown): boolean {
 export function withErrorReporting<Args extends unknown[], Result>(
   command: (...args: Args) => Result,
   logError: (error: unknown) => void,
+  retries?: CommandContext['retries'],
 ) {
   const reported = async (...args: Args): Promise<Awaited<Result> | undefined> => {
     try {
@@ -24,7 +25,11 @@ export function withErrorReporting<Args extends unknown[], Result>(
     } catch (error) {
       if (isCancellation(error)) return undefined;
       logError(error);
-      await showError(asHumanError(error), () => reported(...args));
+      const shown = asHumanError(error);
+      await showError(shown, () => {
+        if (shown.connection !== undefined) retries?.request(shown.connection);
+        return reported(...args);
+      });
       return undefined;
     }
   };

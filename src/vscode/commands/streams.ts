@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { sourceUrisOf } from '../addresses/decodedAddress';
-import { preserveCursors, preserveScroll } from '../streams/editorPositions';
+import { preserveCursors, preserveScroll, waitForLineCount } from '../streams/editorPositions';
 import { parseStreamUri } from '../addresses/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { parseTrailUri } from '../addresses/trailAddress';
@@ -11,6 +11,7 @@ import { HumanError } from '../../sources/humanError';
 import type { MsRange } from '../../log/time/units';
 import type { CommandFactory, CommandContext } from './context';
 import { withCancellableProgress } from '../ui/progress';
+import { offerRemedy } from '../ui/remedies';
 import { pickStreamRow } from './pickers/rowPick';
 import { activeTabUri, allTabs, sameUri, textTabUris } from '../platform/openTexts';
 import { rowUri } from './views/explorerTarget';
@@ -21,11 +22,21 @@ export const openStream: CommandFactory = (context) => async (chosen?: StreamNod
   const node = chosen ?? (await pickStreamRow(context, vscode.l10n.t('Open which log stream?')));
   if (node === undefined) return;
   const uri = rowUri(node);
-  await withCancellableProgress(
-    vscode.l10n.t('Fetching the newest events of {0}', node.stream.name),
-    (signal) => context.streams.open(uri, signal),
-  );
+  const { streams, log } = context;
+  try {
+    await withCancellableProgress(
+      vscode.l10n.t('Fetching the newest events of {0}', node.stream.name),
+      (signal) => fetchNewer(context, uri, signal),
+    );
+  } catch (error) {
+    if (!(error instanceof HumanError) || streams.get(uri)?.isLoaded !== true) throw error;
+    // The tab shows the events that it has, and the failure.
+    log.warn(error.message);
+    offerRemedy(error);
+  }
   const editor = await vscode.window.showTextDocument(uri, { preview: false });
+  // VS Code may have kept the document from before the fetch.
+  await waitForLineCount(editor.document, streams.get(uri)?.text.match(/\r\n?|\n/g)?.length ?? 0);
   revealEnd(editor, context.audit);
 };
 
@@ -42,26 +53,24 @@ function revealEnd(editor: vscode.TextEditor, audit: AuditDocuments): void {
 }
 
 /** Refetches the document's streams or CloudTrail events. Also revives a tab that failed to open. */
-export const reloadStream: CommandFactory =
-  ({ streams, trail }) =>
-  async (target?: vscode.Uri) => {
-    const unopened = vscode.window.activeTextEditor === undefined ? activeTabUri() : undefined;
-    const tabUri = target ?? vscode.window.activeTextEditor?.document.uri ?? unopened;
-    if (tabUri !== undefined && parseTrailUri(tabUri) !== undefined) {
-      await withCancellableProgress(vscode.l10n.t('Fetching the CloudTrail events'), (signal) =>
-        trail.reload(tabUri, signal),
-      );
-    } else {
-      const targets = findStreamUris(streams, tabUri);
-      for (const uri of targets) streams.forget(uri);
-      await withCancellableProgress(
-        vscode.l10n.t('Fetching the newest events of {0}', targetName(targets)),
-        (signal) => Promise.all(targets.map((uri) => streams.open(uri, signal))),
-      );
-      for (const uri of targets) streams.notifyChanged(uri);
-    }
-    if (unopened !== undefined) await openAgain(unopened);
-  };
+export const reloadStream: CommandFactory = (context) => async (target?: vscode.Uri) => {
+  const { streams, trail } = context;
+  const unopened = vscode.window.activeTextEditor === undefined ? activeTabUri() : undefined;
+  const tabUri = target ?? vscode.window.activeTextEditor?.document.uri ?? unopened;
+  if (tabUri !== undefined && parseTrailUri(tabUri) !== undefined) {
+    await withCancellableProgress(vscode.l10n.t('Fetching the CloudTrail events'), (signal) =>
+      trail.reload(tabUri, signal),
+    );
+  } else {
+    const targets = findStreamUris(streams, tabUri);
+    for (const uri of targets) retryIfFailed(context, uri);
+    await withCancellableProgress(
+      vscode.l10n.t('Fetching the newest events of {0}', targetName(targets)),
+      (signal) => Promise.all(targets.map((uri) => streams.reload(uri, signal))),
+    );
+  }
+  if (unopened !== undefined) await openAgain(unopened);
+};
 
 /** Shows the text in a tab that VS Code could not open. */
 async function openAgain(uri: vscode.Uri): Promise<void> {
@@ -77,33 +86,42 @@ async function openAgain(uri: vscode.Uri): Promise<void> {
 }
 
 /** Appends new events to each stream in the document. */
-export const openNewerEvents: CommandFactory =
-  ({ decoded, streams }) =>
-  async (target?: vscode.Uri) => {
-    const targets = findStreamUris(streams, target);
-    let count = 0;
-    let missing: string | undefined;
-    const load = async (uri: vscode.Uri, signal: AbortSignal): Promise<void> => {
-      const stream = await streams.open(uri, signal);
-      const before = stream.changedMs;
-      try {
-        const added = await stream.loadNewer(signal);
-        count += added;
-        missing ??= stream.missing;
-      } finally {
-        // Show what arrived, even if the rest failed.
-        if (stream.changedMs !== before) await showAddedEvents({ decoded, streams }, uri);
-      }
-    };
-    await withCancellableProgress(
-      vscode.l10n.t('Fetching newer events of {0}', targetName(targets)),
-      (signal) => Promise.all(targets.map((uri) => load(uri, signal))),
-    );
-    // `missing` quotes an error, in which the status bar would render `$(…)` as icons.
-    const message =
-      missing === undefined ? `$(check) ${newerEventsMessage(count)}` : plainLabel(missing, 400);
-    vscode.window.setStatusBarMessage(message, 8000);
-  };
+export const openNewerEvents: CommandFactory = (context) => async (target?: vscode.Uri) => {
+  const { streams } = context;
+  const targets = findStreamUris(streams, target);
+  const counts = await withCancellableProgress(
+    vscode.l10n.t('Fetching newer events of {0}', targetName(targets)),
+    (signal) => Promise.all(targets.map((uri) => fetchNewer(context, uri, signal))),
+  );
+  const count = counts.reduce((sum, added) => sum + added, 0);
+  const [missing] = targets.flatMap((uri) => streams.get(uri)?.missing ?? []);
+  // `missing` quotes an error, in which the status bar would render `$(…)` as icons.
+  const message =
+    missing === undefined ? `$(check) ${newerEventsMessage(count)}` : plainLabel(missing, 400);
+  vscode.window.setStatusBarMessage(message, 8000);
+};
+
+/** Fetches a stream's newer events, keeping cursors in place. Returns their number. */
+async function fetchNewer(
+  context: CommandContext,
+  uri: vscode.Uri,
+  signal: AbortSignal,
+): Promise<number> {
+  const { streams } = context;
+  const before = streams.get(uri)?.eventCount;
+  retryIfFailed(context, uri);
+  try {
+    return await streams.fetchNewer(uri, signal);
+  } finally {
+    if (streams.get(uri)?.eventCount !== before) await showAddedEvents(context, uri);
+  }
+}
+
+/** Fetching a stream that has failed counts as Try Again. */
+function retryIfFailed({ streams, retries }: CommandContext, uri: vscode.Uri): void {
+  const stream = streams.get(uri);
+  if (stream?.hasFailed === true) retries.request(stream.address.connection);
+}
 
 function newerEventsMessage(count: number): string {
   if (count === 0) return vscode.l10n.t('No new events. CloudHSM delivers with some delay.');

@@ -34,9 +34,11 @@ function createLogCommand(
 
 /** Reloads a node's list, or the whole tree, with the credentials as they are now. */
 export const refreshRow: CommandFactory =
-  ({ tree, renewCredentials }) =>
+  ({ tree, renewCredentials, retries }) =>
   (node?: TreeNode) => {
     renewCredentials();
+    const own = node && connectionNodeOf(node);
+    for (const { name } of own ? [own] : tree.connectionNodes()) retries.request(name);
     return vscode.window.withProgress({ location: { viewId: 'cloudhsm.clusters' } }, () =>
       tree.refresh(node),
     );

@@ -1,5 +1,7 @@
 import * as vscode from 'vscode';
 import type { AuditLog } from '../../log/table/auditLog';
+import type { Search } from '../../log/search/search';
+import { deletedFileSentence } from '../../sources/files/readErrors';
 import type { EventColumn } from '../../log/export/decodedColumns';
 import { buildDecodedView } from '../../answers/decoded/viewBuilder';
 import type { DecodedView } from '../../answers/decoded/decodedView';
@@ -10,7 +12,6 @@ import {
   sourceUrisOf,
   timelineOptionsOf,
   type DecodedAddress,
-  type IncidentLookup,
 } from '../addresses/decodedAddress';
 import { MergedViewCursors } from './mergedViewCursors';
 import { waitForLineCount } from '../streams/editorPositions';
@@ -18,7 +19,7 @@ import { maxCharacters, type VirtualFile, type VirtualFileSource } from '../file
 import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { reloadDelayMs, minReloadDelayMs, type BuildTime } from '../files/reloadDelay';
 import type { SourceLogs, SourceLog } from './sourceLogs';
-import { SourceWatch } from '../files/sourceWatch';
+import { isDeleted, SourceWatch } from '../files/sourceWatch';
 import { parseStreamUri } from '../addresses/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { findOpenDocument, sameUri, textTabUris } from '../platform/openTexts';
@@ -26,18 +27,28 @@ import { withListings } from '../../answers/input/namedLog';
 import { isSameList } from '../../log/listings/listing';
 import type { LogListings } from '../listings/logListings';
 
-interface DecodedDocument extends VirtualFile {
-  readonly view: DecodedView;
+/** What a view is built from. */
+interface ViewInput {
   readonly logs: readonly SourceLog[];
   /** The configured columns. A merged view adds one. */
   readonly columns: readonly EventColumn[];
+  /** The view's search with the events of its incidents, if it names any. */
+  readonly incidentSearch: Search | undefined;
+}
+
+interface DecodedDocument extends VirtualFile, ViewInput {
+  readonly view: DecodedView;
   readonly buildTime: BuildTime;
 }
 
 /** Logs that the explorer's reader holds for a view until disposed. */
 export interface HeldLogs {
+  /** Whether their connection was edited since they were read. */
+  readonly isOutdated: boolean;
   /** @throws HumanError if nothing could be read */
   logs(): Promise<readonly SourceLog[]>;
+  /** Looks up the `incident:` terms of the search, if it has any. Call it after `logs`. */
+  findIncidents(): Promise<Search> | undefined;
   dispose(): void;
 }
 
@@ -55,15 +66,12 @@ export interface HoldRequest {
 /** Supplies the logs that VS Code cannot open as documents. */
 export interface ExploredSources {
   readonly hold: (request: HoldRequest) => Promise<HeldLogs>;
-  readonly withIncidents?: IncidentLookup;
   /** The number of events that a tail shows. */
   readonly tailLimit: () => number;
 }
 
 /** A view that is being built. */
-interface PendingBuild {
-  readonly logs: readonly SourceLog[];
-  readonly columns: readonly EventColumn[];
+interface PendingBuild extends ViewInput {
   readonly abort: AbortController;
   readonly document: Promise<DecodedDocument>;
 }
@@ -134,8 +142,14 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     );
   }
 
-  get withIncidents(): IncidentLookup | undefined {
-    return this.explored.withIncidents;
+  incidentSearchOf(uri: vscode.Uri): Search | undefined {
+    return this.documents.get(uri.toString())?.incidentSearch;
+  }
+
+  /** Lets a view that the user opens again read from its edited connection. */
+  async releaseOutdated(uri: vscode.Uri): Promise<void> {
+    const held = await this.listHeld(uri);
+    if (held.some(({ isOutdated }) => isOutdated)) this.release(uri.toString());
   }
 
   get(uri: vscode.Uri): DecodedView | undefined {
@@ -193,14 +207,19 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     const key = uri.toString();
     const since = this.nowMs();
     const logs = await this.openSources(uri, address);
-    const columns = this.columns.value;
+    const [held] = await this.listHeld(uri);
+    const input = {
+      logs,
+      incidentSearch: await held?.findIncidents(),
+      columns: this.columns.value,
+    };
     const known = this.documents.get(key);
-    if (known !== undefined && isBuiltFrom(known, logs, columns)) return known;
+    if (known !== undefined && isBuiltFrom(known, input)) return known;
     const pending = this.pendingBuilds.get(key);
-    if (pending !== undefined && isBuiltFrom(pending, logs, columns)) return pending.document;
+    if (pending !== undefined && isBuiltFrom(pending, input)) return pending.document;
     // The running build is stale. Its callers get the new result.
     pending?.abort.abort();
-    const build = this.startBuild(uri, address, logs, columns, since);
+    const build = this.startBuild(uri, address, input, since);
     this.pendingBuilds.set(key, build);
     return build.document;
   }
@@ -225,6 +244,9 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     source: vscode.Uri,
     search: string,
   ): Promise<readonly SourceLog[]> {
+    const shown = this.logsOf(view).filter((log) => sameUri(log.source, source));
+    if (shown.length > 0 && isDeleted(source))
+      return shown.map((log) => ({ ...log, missing: deletedFileSentence(source.fsPath) }));
     const isHeld =
       source.scheme === explorerScheme ||
       this.held.get(view.toString())?.has(source.toString()) === true;
@@ -244,6 +266,10 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     }
   }
 
+  private listHeld(view: vscode.Uri): Promise<readonly HeldLogs[]> {
+    return Promise.all([...(this.held.get(view.toString())?.values() ?? [])]);
+  }
+
   private release(view: string): void {
     for (const held of this.held.get(view)?.values() ?? []) {
       held.then((logs) => logs.dispose()).catch(this.logError);
@@ -254,17 +280,17 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   private startBuild(
     uri: vscode.Uri,
     address: DecodedAddress,
-    logs: readonly SourceLog[],
-    columns: readonly EventColumn[],
+    input: ViewInput,
     sinceMs: number,
   ): PendingBuild {
+    const { logs, columns, incidentSearch } = input;
     const key = uri.toString();
     const abort = new AbortController();
     const known = this.documents.get(key);
     const newest = uri.scheme === tailScheme ? this.explored.tailLimit() : Infinity;
     const steps = buildDecodedView(
       {
-        ...timelineOptionsOf(address, sinceMs, this.withIncidents),
+        ...timelineOptionsOf(address, sinceMs, () => incidentSearch),
         logs,
         newest,
         columns,
@@ -277,7 +303,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
         const view = await inSlices(steps, hostSlicing, abort.signal);
         const buildTime = { sinceMs, untilMs: this.nowMs() };
         const changedMs = Math.max(buildTime.untilMs, (known?.changedMs ?? 0) + 1);
-        const document = { view, logs, columns, text: view.text, changedMs, buildTime };
+        const document = { ...input, view, text: view.text, changedMs, buildTime };
         this.documents.set(key, document);
         if (known !== undefined) this.cursors.replace(uri, known.view, view);
         this.watchSources();
@@ -293,7 +319,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
         if (this.pendingBuilds.get(key)?.abort === abort) this.pendingBuilds.delete(key);
       }
     };
-    return { logs, columns, abort, document: build() };
+    return { ...input, abort, document: build() };
   }
 
   dispose(): void {
@@ -363,13 +389,9 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   }
 }
 
-/** Whether a view was built from these logs and columns. */
-function isBuiltFrom(
-  built: Pick<PendingBuild, 'logs' | 'columns'>,
-  logs: readonly SourceLog[],
-  columns: readonly EventColumn[],
-): boolean {
+function isBuiltFrom(built: ViewInput, { logs, columns, incidentSearch }: ViewInput): boolean {
   return (
+    built.incidentSearch === incidentSearch &&
     built.logs.length === logs.length &&
     built.logs.every(
       ({ log, missing, listings }, index) =>

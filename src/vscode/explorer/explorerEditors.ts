@@ -1,10 +1,5 @@
 import * as vscode from 'vscode';
-import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { getOrAdd } from '../../log/collections/maps';
-import { parseSearch } from '../../log/search/parseSearch';
-import type { Search } from '../../log/search/search';
-import { clockOfNow } from '../../log/search/searchTimes';
-import { printable } from '../../log/text/printable';
 import type { HoldRequest, HeldLogs } from '../decodedText/decodedDocuments';
 import { parseExplorerUri, explorerUri } from '../addresses/explorerAddress';
 import { mergedName } from '../addresses/tabName';
@@ -26,11 +21,10 @@ import {
   replaceEditorTabs,
 } from './editorTabs';
 import { TabStates } from './tabStates';
+import { HeldExplorerLogs } from './heldLogs';
 import { ExplorerTab } from './explorerTab';
 import type { TabRequest } from './tabRequest';
 import type { TabHost } from './tabHost';
-import type { TailViewer } from '../../answers/loaders/logLoader';
-import { msToUsecs } from '../../log/time/units';
 import { allTabs, sameUri } from '../platform/openTexts';
 import { showPage } from '../ui/panelPage';
 
@@ -129,48 +123,13 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     await replaced;
   }
 
-  /** Looks up the `incident:` terms of a search in a tab that has these logs, if there is one. */
-  withIncidents(search: Search, sources: readonly vscode.Uri[]): Search {
-    const tab = [...this.tabs.values()].find(({ document }) =>
-      sources.some((source) => sameUri(source, explorerUri(document.address))),
-    );
-    return tab?.withIncidents(search) ?? search;
-  }
-
   /** Keeps the logs of an address open for a text view. */
-  async hold({ source, search: text, isTail, isWhole, changed }: HoldRequest): Promise<HeldLogs> {
-    const document = await this.openCustomDocument(source);
-    const { loading, nowMs, sourceLog } = document.source;
-    const search = parseSearch(text, clockOfNow(msToUsecs(nowMs())));
-    const viewer: TailViewer = { wantsLive: () => false, isVisible: () => true };
-    const closed = new AbortController();
-    if (isWhole === true) loading.loader.request(ReadAction.rest, search);
-    const covered = loading.loadFor(search, closed.signal);
-    if (isTail) loading.follow(viewer);
-    const subscription = loading.onDidChange(changed);
-    let release: (() => void) | undefined;
-    return {
-      logs: async () => {
-        await covered;
-        const { error, loaded } = loading;
-        if (error !== undefined && loaded.logs.length === 0) throw error;
-        release?.();
-        release = closed.signal.aborted ? undefined : loaded.hold?.();
-        const logs = loaded.logs.map((log) => sourceLog(log, search));
-        const notes = error === undefined ? [] : [printable(error.message, 1024)];
-        if (loaded.clients?.length)
-          notes.push(vscode.l10n.t('Client logs are left out. The explorer shows them.'));
-        if (notes.length === 0) return logs;
-        if (logs.length === 0) throw new HumanError(notes.join(' '));
-        return logs.map((log) => ({ ...log, missing: [log.missing, ...notes].join(' ').trim() }));
-      },
-      dispose: () => {
-        closed.abort();
-        release?.();
-        loading.unfollow(viewer);
-        vscode.Disposable.from(subscription, document).dispose();
-      },
-    };
+  async hold(request: HoldRequest): Promise<HeldLogs> {
+    return new HeldExplorerLogs(
+      await this.openCustomDocument(request.source),
+      request,
+      this.host.rules,
+    );
   }
 
   async openCustomDocument(uri: vscode.Uri): Promise<ExplorerDocument> {

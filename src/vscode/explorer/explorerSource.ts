@@ -34,6 +34,7 @@ import { TabLoading } from './tabLoading';
 import type { LoadedLog, LogLoader } from '../../answers/loaders/logLoader';
 import { WatchedSafety } from './watchedSafety';
 import type { FileInput } from '../../answers/loaders/fileReading';
+import type { ConnectionRetries } from '../platform/connectionRetries';
 import { findOpenDocument } from '../platform/openTexts';
 import { type ClusterIdentity, clusterFromLogGroup } from '../../sources/model/logGroup';
 
@@ -48,6 +49,8 @@ export interface ExplorerSource {
   readonly connection?: PinnedConnection;
   /** Only for a cluster: its name and region in the connection that its events came from. */
   readonly identify?: () => ClusterIdentity | undefined;
+  /** Only for a cluster: call it when the user reloads, to repeat what else has failed on its connection. */
+  readonly requestRetries?: () => void;
   /** Adds a log's document URI, for exports and text views. */
   readonly sourceLog: (log: LoadedLog, search: Search) => SourceLog;
   dispose(): void;
@@ -66,6 +69,7 @@ export interface ExplorerSourceHost {
     connection: string,
     group: Omit<FolderOptions, 'alias'>,
   ) => Promise<CachingFetcher>;
+  readonly retries: ConnectionRetries;
   readonly loadQueue: LoadQueue;
   readonly documents: Pick<SourceLogs, 'open'>;
   readonly streams: Pick<StreamDocuments, 'get'>;
@@ -130,7 +134,13 @@ async function openClusterSource(
   };
   checkConnection();
   const edits = connections.onDidChange(checkConnection);
+  const retried = host.retries.onRetry((name) => {
+    if (name !== connection || loading.isSuspended) return;
+    loading.retryFailed();
+    safety.retryFailed().catch(logError);
+  });
   return {
+    requestRetries: () => host.retries.request(connection),
     loading,
     connection: pinned,
     safety,
@@ -164,7 +174,7 @@ async function openClusterSource(
     },
     dispose: () => {
       remember({ streams: remembered().streams ?? [] });
-      vscode.Disposable.from(edits, watch, loading, safety).dispose();
+      vscode.Disposable.from(edits, retried, watch, loading, safety).dispose();
       lifetime.abort();
     },
   };
@@ -239,7 +249,7 @@ function reloadOnChange(sources: readonly vscode.Uri[], loading: TabLoading): vs
   return vscode.Disposable.from(
     ...sources
       .filter(({ scheme }) => scheme === 'file')
-      .map((source) => watchFile(source, changed)),
+      .map((source) => watchFile(source, changed, { orDeleted: true })),
     vscode.workspace.onDidChangeTextDocument(({ document }) => {
       if (addresses.has(document.uri.toString())) changed();
     }),

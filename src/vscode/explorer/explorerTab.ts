@@ -6,6 +6,7 @@ import type { VisibleClientRows } from '../../answers/explorerModel/client/clien
 import { clientLineId, type ClientRow } from '../../answers/explorerModel/client/clientTimeline';
 import type { ExplorerState } from '../../answers/explorerModel/explorerFacts';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { leavesScope, resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
 import { withFixedTimes } from '../../log/search/searchText';
 import { needsLabels, type Search, usesField } from '../../log/search/search';
@@ -217,7 +218,7 @@ export class ExplorerTab implements vscode.Disposable {
     return withFixedTimes({ ...search, time: { ...search.time, to } });
   }
 
-  /** Looks up the `incident:` terms of a search, for a text or an export of the same logs. */
+  /** Looks up the `incident:` terms of a search, for an export of the same logs. */
   withIncidents(search: Search): Search {
     return resolveIncidentTerms(search, this.model.facts);
   }
@@ -308,6 +309,7 @@ export class ExplorerTab implements vscode.Disposable {
     this.setSearch(isKept ? this.searchText : (search ?? this.searchText));
     if (event !== undefined) this.table.select(event);
     if (live !== undefined) this.live.set(live);
+    if (readAction === ReadAction.reload) this.document.source.requestRetries?.();
     if (readAction !== undefined) this.loading.loader.request(readAction, this.search);
     this.focus = focus ?? this.focus;
     if (readAction !== undefined) this.notes.clear();

@@ -24,6 +24,7 @@ export class TabLoading implements vscode.Disposable {
   private queue = Promise.resolve();
   private stale: LoadedLogs | undefined;
   private waiting = 0;
+  private lastSearch: Search | undefined;
   private following: AbortController | undefined;
   private readonly audiences = new Set<TailViewer>();
 
@@ -58,6 +59,7 @@ export class TabLoading implements vscode.Disposable {
         : lifetime.signal;
       if (signal.aborted || !loader.needsRead(search)) return;
       this.error = undefined;
+      this.lastSearch = search;
       await this.catchErrors(loader.read(search, this.onRead, signal), signal);
     };
     this.waiting++;
@@ -67,6 +69,12 @@ export class TabLoading implements vscode.Disposable {
     });
     this.changes.fire();
     return this.queue;
+  }
+
+  /** Repeats the last read if it failed, after those of visible tabs. It starts no tail. */
+  retryFailed(): void {
+    if (this.error !== undefined && this.lastSearch !== undefined)
+      void this.loadFor(this.lastSearch, undefined, () => false);
   }
 
   /** Reloads files that changed after they were indexed. Does so once per version, and not during a load. */
@@ -93,7 +101,11 @@ export class TabLoading implements vscode.Disposable {
       loader.follow(all, this.onRead, controller.signal),
       controller.signal,
     ).then(() => {
-      if (this.following === controller) this.following = undefined;
+      if (this.following === controller) {
+        this.following = undefined;
+        // Otherwise Try Again in one tab could start the billed session of another.
+        audiences.clear();
+      }
       this.changes.fire();
     });
   }

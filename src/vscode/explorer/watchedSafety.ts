@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { plainNote } from '../../answers/explorerModel/pageNotes';
 import type { PageNote } from '../../answers/explorerModel/viewModel';
 import { minuteMs } from '../../log/time/units';
-import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { type GroupSafety, hasUnreadParts } from '../../sources/clusterHealth/groupSafety';
 
 /** How long a result is cached. */
 const freshMs = 10 * minuteMs;
@@ -15,6 +15,8 @@ export class WatchedSafety implements vscode.Disposable {
   private known: GroupSafety | undefined;
   private askedAt = -Infinity;
   private hasKeyStore = false;
+  private hasFailed = false;
+  private reading = Promise.resolve();
 
   constructor(
     private readonly read: (
@@ -29,10 +31,15 @@ export class WatchedSafety implements vscode.Disposable {
   current(hasKeyStore: boolean): GroupSafety | undefined {
     if (this.nowMs() - this.askedAt > freshMs || (hasKeyStore && !this.hasKeyStore)) {
       this.hasKeyStore ||= hasKeyStore;
-      this.askedAt = this.nowMs();
-      void this.refresh();
+      this.reading = this.refresh();
     }
     return this.known;
+  }
+
+  /** Reads again if the last reading, which may still be running, was incomplete. */
+  async retryFailed(): Promise<void> {
+    await this.reading;
+    if (this.hasFailed) this.reading = this.refresh();
   }
 
   /** A note if the cluster's account was not checked. Findings lists the untested rules, with AWS's error. */
@@ -52,14 +59,19 @@ export class WatchedSafety implements vscode.Disposable {
   private async refresh(): Promise<void> {
     const { signal } = this.lifetime;
     const { hasKeyStore } = this;
+    this.askedAt = this.nowMs();
+    this.hasFailed = false;
     try {
       const answer = await this.read(hasKeyStore, signal);
       // A newer request, which includes the key store, supersedes this one.
       if (hasKeyStore !== this.hasKeyStore) return;
       this.known = answer;
+      this.hasFailed = answer !== undefined && hasUnreadParts(answer);
       if (this.known !== undefined) this.changes.fire();
     } catch (error) {
-      if (!signal.aborted) this.logError(error);
+      if (signal.aborted) return;
+      this.hasFailed = true;
+      this.logError(error);
     }
   }
 }

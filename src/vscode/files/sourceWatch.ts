@@ -2,6 +2,8 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { getOrAdd } from '../../log/collections/maps';
+import { findEnclosingArchive } from '../../sources/files/archives/archives';
+import { findOpenDocument } from '../platform/openTexts';
 
 /** How often a file behind a link is checked for changes. */
 const linkPollMs = 500;
@@ -25,13 +27,21 @@ export class SourceWatch implements vscode.Disposable {
       this.watches.delete(key);
     }
     for (const [key, source] of files) {
-      getOrAdd(this.watches, key, () => watchFile(source, () => this.changed(source)));
+      getOrAdd(this.watches, key, () =>
+        watchFile(source, () => this.changed(source), { orDeleted: true }),
+      );
     }
   }
 
   dispose(): void {
     this.watch([]);
   }
+}
+
+/** Whether a file no longer exists, not even as unsaved text. A member of an archive does not count. */
+export function isDeleted(file: vscode.Uri): boolean {
+  if (file.scheme !== 'file' || findOpenDocument(file)?.isDirty === true) return false;
+  return !fs.existsSync(file.fsPath) && findEnclosingArchive(file.fsPath) === undefined;
 }
 
 /** Calls back when a file is written to or replaced. */

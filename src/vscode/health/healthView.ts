@@ -10,6 +10,7 @@ import {
   type FromPage,
   type HealthPage,
   type HealthSpan,
+  type HealthState,
   type ToPage,
 } from '../../webview/health/messages';
 import { healthStrings } from '../../webview/health/healthStrings';
@@ -25,7 +26,7 @@ import {
 } from './timelineEvents';
 import { executeCommand } from '../platform/commandIds';
 import { showPage, zoneKey } from '../ui/panelPage';
-import { type Cluster, clusterLabel } from '../../sources/model/logGroup';
+import { type Cluster } from '../../sources/model/logGroup';
 import type { MsRange } from '../../log/time/units';
 
 /** The cluster that a view shows. */
@@ -54,55 +55,94 @@ export interface HealthExport {
 export interface HealthViewHost {
   readonly actions: HealthActions;
   readonly logError: (error: unknown) => void;
-  readonly closed: () => void;
+  readonly extensionUri: vscode.Uri;
+  readonly source: () => LogSource;
+  readonly saveState: (state: HealthState) => void;
+  /** Called when the user loads the view again after a failure. */
+  readonly onRetry: () => void;
 }
 
 /** A webview with the health of one cluster: its metrics as charts, under one timeline of events. */
-export class HealthView implements vscode.Disposable {
-  readonly panel: vscode.WebviewPanel;
+export class HealthView {
   private abort = new AbortController();
   private page: HealthPage | undefined;
   private events: TimelineEvents | undefined;
-  private span: HealthSpan = 'day';
+  /** Where the charts came from; undefined while there are none. */
+  private origin: LogSource | undefined;
+  private hasFailed = false;
+  /** Whether the page waits for its first load. Metrics are billed, so a hidden tab reads none. */
+  private isDue = false;
+  private isClosed = false;
 
   constructor(
+    readonly panel: vscode.WebviewPanel,
     readonly viewed: ViewedCluster,
-    extensionUri: vscode.Uri,
-    private readonly source: () => LogSource,
+    private state: HealthState,
     private readonly host: HealthViewHost,
   ) {
-    this.panel = vscode.window.createWebviewPanel(
-      'cloudhsm.health',
-      vscode.l10n.t('Health of {0}', printable(clusterLabel(viewed.cluster))),
-      vscode.ViewColumn.Active,
-      { retainContextWhenHidden: true },
-    );
-    this.panel.webview.onDidReceiveMessage((message: FromPage) => {
+    panel.webview.onDidReceiveMessage((message: FromPage) => {
       this.receive(message).catch((error: unknown) => this.onError(error));
     });
-    this.panel.onDidDispose(() => {
+    panel.onDidChangeViewState(() => this.loadIfDue());
+    panel.onDidDispose(() => {
+      this.isClosed = true;
       this.abort.abort();
-      host.closed();
     });
-    showPage(this.panel, extensionUri, 'health.js');
+    const silentHost = vscode.l10n.t(
+      'This tab is not being updated, because the extension is not responding. If extensions were restarted, run CloudHSM: Show Health.',
+    );
+    showPage(panel, host.extensionUri, 'health.js', silentHost);
   }
 
   /** Reveals and reloads the view. */
   showAgain(): void {
     this.panel.reveal();
-    this.load(this.span).catch((error: unknown) => this.onError(error));
+    this.load(this.state.span).catch((error: unknown) => this.onError(error));
   }
 
-  dispose(): void {
-    this.panel.dispose();
+  /** Keeps the charts of a connection that was edited or removed, and says so. */
+  connectionsChanged(): void {
+    if (this.origin === undefined) return;
+    try {
+      if (this.host.source() === this.origin) return;
+      this.fail(
+        vscode.l10n.t('The connection has changed. Click Refresh to use its new settings.'),
+      );
+    } catch (error) {
+      this.fail(asHumanError(error).message);
+    }
+  }
+
+  private loadIfDue(): void {
+    if (this.isDue && this.panel.visible)
+      this.load(this.state.span).catch((error: unknown) => this.onError(error));
+  }
+
+  private changeState(change: Partial<HealthState>): void {
+    this.state = { ...this.state, ...change };
+    this.host.saveState(this.state);
+    this.send({ type: 'state', state: this.state });
   }
 
   private async receive(message: FromPage): Promise<void> {
     const { globalState } = this.host.actions;
     switch (message.type) {
       case 'ready':
-        this.send({ type: 'strings', strings: healthStrings(), zone: globalState.get(zoneKey) });
-        await this.load(this.span);
+        this.send({
+          type: 'strings',
+          strings: healthStrings(),
+          zone: globalState.get(zoneKey),
+          layout: this.state,
+        });
+        this.changeState({});
+        this.origin = undefined;
+        this.isDue = true;
+        this.loadIfDue();
+        return;
+      case 'ping':
+        return;
+      case 'layout':
+        this.changeState(message.layout);
         return;
       case 'span':
         if (healthSpans.includes(message.span)) await this.load(message.span);
@@ -148,10 +188,11 @@ export class HealthView implements vscode.Disposable {
     this.abort.abort();
     this.abort = new AbortController();
     const { signal } = this.abort;
-    this.span = span;
+    if (this.hasFailed) this.host.onRetry();
+    this.isDue = this.hasFailed = false;
     this.send({ type: 'loading', span });
     try {
-      const source = this.source();
+      const source = this.host.source();
       const health = await openHealthSource(source);
       const range = { from: health.nowMs() - spanLengthMs[span], to: health.nowMs() };
       const { cluster } = this.viewed;
@@ -174,6 +215,13 @@ export class HealthView implements vscode.Disposable {
           },
         ),
         this.showEach(loadHealthParts(health, cluster, range, signal, timeout), (parts) => {
+          if (parts.metrics === undefined && source === this.origin) {
+            // The earlier charts say more than empty ones.
+            this.fail(parts.notes.join(' '));
+            return;
+          }
+          this.origin = parts.metrics && source;
+          if (span !== this.state.span) this.changeState({ span, zoom: null });
           const names = [printable(clusterId(cluster)), parts.hsmType, parts.state];
           const title = names.filter((name) => name !== undefined).join(' · ');
           this.page = page = buildHealthPage({ ...parts, title, span, range });
@@ -183,9 +231,16 @@ export class HealthView implements vscode.Disposable {
       ]);
     } catch (error) {
       if (signal.aborted) return;
-      this.send({ type: 'failed', sentence: printable(asHumanError(error).message, Infinity) });
+      this.fail(asHumanError(error).message);
       throw error;
     }
+  }
+
+  /** Stops loading, and shows the reason above what the page has. */
+  private fail(reason: string): void {
+    this.abort.abort();
+    this.hasFailed = true;
+    this.send({ type: 'failed', sentence: printable(reason, Infinity) });
   }
 
   /** Logs the errors of each result, and shows it. */
@@ -195,6 +250,7 @@ export class HealthView implements vscode.Disposable {
   ): Promise<void> {
     for await (const result of results) {
       for (const cause of result.causes) this.host.logError(cause);
+      this.hasFailed ||= result.causes.length > 0;
       // VS Code shows equal notifications once.
       offerRemedy(result.causes[0], () => this.retry());
       show(result);
@@ -207,7 +263,7 @@ export class HealthView implements vscode.Disposable {
 
   /** A notification can outlive the view. */
   private retry(): void {
-    if (!this.abort.signal.aborted) this.showAgain();
+    if (!this.isClosed) this.showAgain();
   }
 
   private onError(error: unknown): void {

@@ -10,7 +10,7 @@ type IdOfTitleKey<Key> = Key extends `command.${infer Name}` ? `cloudhsm.${Name}
 export type CommandId = IdOfTitleKey<keyof typeof titles>;
 
 /** Adds the handlers that only `extension.ts` runs. They are not registered with VS Code. */
-export type HandlerId = CommandId | 'offerExplorer' | 'openLink' | 'saveAs';
+export type HandlerId = CommandId | 'offerExplorer' | 'openLink' | 'restoreHealth' | 'saveAs';
 
 export function executeCommand(id: CommandId, ...args: unknown[]): Thenable<unknown> {
   return vscode.commands.executeCommand(id, ...args);

@@ -3,9 +3,12 @@ import type { StreamName } from '../../sources/model/logGroup';
 import type { MsRange } from '../../log/time/units';
 import type { StreamAddress } from '../addresses/streamAddress';
 import * as l10n from '@vscode/l10n';
-import { HumanError } from '../../sources/humanError';
+import { asHumanError, HumanError } from '../../sources/humanError';
 import type { RangeRead } from '../../sources/fetch/rangeReader';
 import type { StreamStore } from './streamStore';
+
+/** How much of a stream is loaded first: as much as the previous window showed, or only its newest page. */
+export type FirstExtent = 'restored' | 'newest';
 
 /** The fetched part of a stream or time range. Events are kept as stored, separated by blank lines. */
 export abstract class FetchedLog {
@@ -15,6 +18,8 @@ export abstract class FetchedLog {
   abstract readonly hasOlder: boolean;
   /** A sentence describing what could not be fetched. */
   missing: string | undefined;
+  /** Why the last attempt to bring it up to date failed. */
+  failure: HumanError | undefined;
   /** When the text last changed, in Unix ms. */
   changedMs = 0;
   /** Where the text came from; undefined before the first fetch. */
@@ -22,10 +27,10 @@ export abstract class FetchedLog {
   private loading: Promise<unknown> = Promise.resolve();
   private loaded = false;
 
-  /** @param source resolves the connection on demand */
+  /** @param currentSource resolves the connection on demand */
   constructor(
     readonly address: StreamAddress,
-    protected readonly source: () => LogSource,
+    private readonly currentSource: () => LogSource,
     protected readonly store: StreamStore,
     protected readonly nowMs: () => number,
   ) {}
@@ -35,19 +40,40 @@ export abstract class FetchedLog {
     return this.address.range !== undefined;
   }
 
-  /** Whether the connection has changed since the fetch. */
+  get isLoaded(): boolean {
+    return this.loaded;
+  }
+
+  get hasFailed(): boolean {
+    return this.failure !== undefined || this.missing !== undefined;
+  }
+
+  /** Whether the connection was edited or removed since the fetch. */
   get isOutdated(): boolean {
+    return this.connectionError !== undefined;
+  }
+
+  /** Says why the text may not be up to date, and what to do. */
+  get notice(): string | undefined {
+    const error = this.connectionError ?? this.failure;
+    return error && l10n.t('Not up to date. {0}', error.message);
+  }
+
+  private get connectionError(): HumanError | undefined {
     try {
-      return this.origin !== this.source();
-    } catch {
-      return this.origin !== undefined; // the connection was removed; the next fetch reports that
+      if (this.origin === undefined || this.origin === this.currentSource()) return undefined;
+    } catch (error) {
+      return asHumanError(error);
     }
+    return new HumanError(
+      l10n.t('The connection has changed. Run Reload Stream to use its new settings.'),
+    );
   }
 
   /** Does the initial fetch. Later calls wait for the same one. */
-  async load(signal?: AbortSignal): Promise<void> {
+  async load(signal?: AbortSignal, extent: FirstExtent = 'restored'): Promise<void> {
     await this.enqueue(async () => {
-      if (!this.loaded) await this.loadFirst(signal);
+      if (!this.loaded) await this.loadFirst(signal, extent);
       this.loaded = true;
     });
   }
@@ -66,7 +92,17 @@ export abstract class FetchedLog {
    * running.
    */
   abstract close(): void;
-  protected abstract loadFirst(signal: AbortSignal | undefined): Promise<unknown>;
+  protected abstract loadFirst(
+    signal: AbortSignal | undefined,
+    extent: FirstExtent,
+  ): Promise<unknown>;
+
+  /** @throws HumanError if the connection has changed, because events of two accounts must not mix */
+  protected source(): LogSource {
+    const error = this.loaded ? this.connectionError : undefined;
+    if (error !== undefined) throw error;
+    return (this.origin = this.currentSource());
+  }
 
   /**
    * Serialises fetches so that no page is requested twice.
@@ -91,9 +127,8 @@ export abstract class FetchedLog {
     signal: AbortSignal | undefined,
     again?: MsRange,
   ): Promise<RangeRead> {
-    const source = (this.origin = this.source());
     const asked = {
-      source,
+      source: this.source(),
       stream: this.stream,
       range,
       ...(again && { again }),

@@ -18,7 +18,7 @@ import {
 } from '../../sources/model/logSource';
 import { allTime, endOfTimeMs } from '../../sources/model/timeRange';
 import type { MsRange } from '../../log/time/units';
-import { FetchedLog } from './fetchedLog';
+import { FetchedLog, type FirstExtent } from './fetchedLog';
 import { StreamText } from './streamText';
 
 /**
@@ -46,8 +46,8 @@ export class FetchedStream extends FetchedLog {
   }
 
   /** Fetches the newest page, or restores what the previous window showed plus newer events. */
-  protected async loadFirst(signal: AbortSignal | undefined): Promise<void> {
-    const loadedFrom = this.store.extents.fromMs(this.address);
+  protected async loadFirst(signal: AbortSignal | undefined, extent: FirstExtent): Promise<void> {
+    const loadedFrom = extent === 'newest' ? undefined : this.store.extents.fromMs(this.address);
     const read = loadedFrom === undefined ? undefined : await this.restore(loadedFrom, signal);
     if (read === undefined || !canShow(read)) await this.addPage(signal);
   }
@@ -175,8 +175,7 @@ export class FetchedStream extends FetchedLog {
     options: Omit<StreamReadOptions, 'signal'>,
     signal: AbortSignal | undefined,
   ): AsyncIterable<EventPage> {
-    this.origin = this.source();
-    return this.origin.read(this.stream, { ...options, ...(signal !== undefined && { signal }) });
+    return this.source().read(this.stream, { ...options, ...(signal !== undefined && { signal }) });
   }
 
   /** The start of what is shown, in Unix ms. The boundary millisecond may be only partly cached. */

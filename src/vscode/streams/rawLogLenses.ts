@@ -12,6 +12,8 @@ export interface FetchedDocument {
   readonly hasOlder: boolean;
   /** A sentence describing what could not be fetched. */
   readonly missing: string | undefined;
+  /** Says why the text may not be up to date. */
+  readonly notice?: string | undefined;
 }
 
 /** Returns undefined for a document that was not fetched. */
@@ -57,9 +59,19 @@ export class RawLogLenses implements vscode.CodeLensProvider {
       'cloudhsm.openNewerEvents',
     );
     const views = [clusterFindingsLink(uri), decode].filter((view) => view !== undefined);
+    const notices =
+      stream.notice === undefined
+        ? []
+        : [link(`$(warning) ${plainLabel(stream.notice, 400)}`, 'cloudhsm.openNewerEvents')];
     return [
-      ...at(0, ...(missing === undefined ? wholeLogLabel(stream) : [again]), ...older, ...views),
-      ...at(lineCount - 1, ...older, newer, ...views),
+      ...at(
+        0,
+        ...notices,
+        ...(missing === undefined ? wholeLogLabel(stream) : [again]),
+        ...older,
+        ...views,
+      ),
+      ...at(lineCount - 1, ...notices, ...older, newer, ...views),
     ];
   }
 }

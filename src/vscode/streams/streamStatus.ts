@@ -47,10 +47,12 @@ export class StreamStatus implements vscode.Disposable {
     }
     const { t } = vscode.l10n;
     const { uri, lineCount } = document;
-    const { missing, hasOlder, isRange } = stream;
-    showLink(this.incomplete, missing !== undefined, {
-      ...commandLink(`$(warning) ${t('Incomplete fetch')}`, 'cloudhsm.openNewerEvents', uri),
-      tooltip: `${plainLabel(missing ?? '', 400)} ${t('Click to fetch what is missing.')}`,
+    const { missing, notice, hasOlder, isRange } = stream;
+    const warning = notice ?? missing;
+    const title = notice === undefined ? t('Incomplete fetch') : t('Not up to date');
+    showLink(this.incomplete, warning !== undefined, {
+      ...commandLink(`$(warning) ${title}`, 'cloudhsm.openNewerEvents', uri),
+      tooltip: `${plainLabel(warning ?? '', 400)} ${t('Click to fetch what is missing.')}`,
     });
     showLink(this.older, hasOlder && !isRange, {
       ...commandLink(`$(arrow-up) ${t('Open older events')}`, 'cloudhsm.openOlderEvents', uri),

@@ -7,6 +7,23 @@ import type { MsRange } from '../../log/time/units';
 export const healthSpans = ['hour', 'day', 'week', 'month'] as const;
 export type HealthSpan = (typeof healthSpans)[number];
 
+/** What a tab shows. VS Code stores it for the page, and returns it after a window reload. */
+export interface HealthState extends HealthLayout {
+  readonly connection: string;
+  readonly logGroup: string;
+  /** The cluster's display name. */
+  readonly name: string;
+  readonly span: HealthSpan;
+}
+
+/** The part of the state that the page changes by itself. */
+export interface HealthLayout {
+  readonly view?: 'charts' | 'table';
+  readonly isSideBySide?: boolean;
+  /** The time that the charts are zoomed to; null for all of it, because messages drop undefined. */
+  readonly zoom?: MsRange | null;
+}
+
 /** A line across a chart: the metric's warning level, its limit or an alarm threshold. */
 export interface ThresholdMark {
   readonly kind: 'attention' | 'limit' | 'alarm';
@@ -112,7 +129,9 @@ export type ToPage =
       readonly type: 'strings';
       readonly strings: HealthStrings;
       readonly zone?: string | undefined;
+      readonly layout?: HealthLayout;
     }
+  | { readonly type: 'state'; readonly state: HealthState }
   | { readonly type: 'loading'; readonly span: HealthSpan }
   | { readonly type: 'page'; readonly page: HealthPage }
   /** Loading ended with an error. */
@@ -127,6 +146,8 @@ export type ToPage =
 
 export type FromPage =
   | { readonly type: 'ready' }
+  | { readonly type: 'ping' }
+  | { readonly type: 'layout'; readonly layout: HealthLayout }
   | { readonly type: 'span'; readonly span: HealthSpan }
   /** An IANA time zone, or undefined for UTC. */
   | { readonly type: 'zone'; readonly zone: string | undefined }

@@ -6,8 +6,17 @@ import controlsStyle from '../explorer/searchLine.css';
 import tabsStyle from '../explorer/tabs.css';
 import { MetricChartView, type MetricChartHost } from './chart';
 import { button, element, adoptStyle, fillPlaceholders } from '../rendering';
+import { watchHost } from '../hostWatch';
 import { renderEventTable } from './eventTable';
-import type { FromPage, HealthPage, HealthTimeline, ToPage, HealthStrings } from './messages';
+import type {
+  FromPage,
+  HealthLayout,
+  HealthState,
+  HealthPage,
+  HealthTimeline,
+  ToPage,
+  HealthStrings,
+} from './messages';
 import { renderMetricTables } from './metricTables';
 import { drawPicture } from './picture';
 import type { PlotContext } from './plotContext';
@@ -19,7 +28,10 @@ import { Toolbar } from './toolbar';
 import pageStyle from './page.css';
 import { formatChartRange } from './values';
 
-declare function acquireVsCodeApi(): { postMessage(message: FromPage): void };
+declare function acquireVsCodeApi(): {
+  postMessage(message: FromPage): void;
+  setState(state: HealthState): void;
+};
 
 /** The timeline follows a gesture immediately, the charts after this pause. */
 const debounceMs = 80;
@@ -35,6 +47,8 @@ class Page {
   private theme: Theme = readTheme();
   private page: HealthPage | undefined;
   private events: HealthTimeline | undefined;
+  /** Whether an empty table would wrongly say that nothing happened. */
+  private areEventsUnknown = false;
   private charts: readonly MetricChartView[] = [];
   private timeline: TimelineView | undefined;
   private range: MsRange | undefined;
@@ -54,7 +68,10 @@ class Page {
     private readonly strings: HealthStrings,
     zone: string | undefined,
     private readonly send: (message: FromPage) => void,
+    layout: HealthLayout = {},
   ) {
+    this.range = layout.zoom ?? undefined;
+    this.grid.classList.toggle('column', layout.isSideBySide !== true);
     this.format = this.createFormatter(zone);
     this.context = {
       strings,
@@ -67,22 +84,29 @@ class Page {
       ['charts', { root: this.plots }],
       ['table', { root: this.table }],
     ] as const);
-    this.toolbar = new Toolbar(strings, views, {
-      read: (span) => send({ type: 'span', span }),
-      setZone: (chosen) => this.setZone(chosen),
-      showView: (view) => {
-        this.toolbar.tabs.show(view);
-        this.showTables();
-        this.redraw();
+    this.toolbar = new Toolbar(
+      strings,
+      views,
+      {
+        read: (span) => send({ type: 'span', span }),
+        setZone: (chosen) => this.setZone(chosen),
+        showView: (view) => {
+          this.toolbar.tabs.show(view);
+          send({ type: 'layout', layout: { view } });
+          this.showTables();
+          this.redraw();
+        },
+        toggleColumn: () => {
+          const isOne = this.grid.classList.toggle('column');
+          send({ type: 'layout', layout: { isSideBySide: !isOne } });
+          this.redraw();
+          return isOne;
+        },
+        savePicture: () => this.sendPicture(),
+        savePoints: () => send({ type: 'csv' }),
       },
-      toggleColumn: () => {
-        const isOne = this.grid.classList.toggle('column');
-        this.redraw();
-        return isOne;
-      },
-      savePicture: () => this.sendPicture(),
-      savePoints: () => send({ type: 'csv' }),
-    });
+      layout,
+    );
     this.toolbar.zones.show(this.format.zone);
     this.over.append(this.lanes, this.rangeBar);
     this.plots.append(this.over, this.legend, this.grid, this.footnotes);
@@ -96,6 +120,7 @@ class Page {
   receive(message: ToPage): void {
     switch (message.type) {
       case 'strings':
+      case 'state':
         break;
       case 'loading':
         this.isLoading = true;
@@ -117,6 +142,11 @@ class Page {
         this.showTimeline(message.timeline, message.notes.length > 0);
         break;
     }
+  }
+
+  /** Hides the summary while nothing can update it. */
+  showHostState(isSilent: boolean): void {
+    this.toolbar.hideSummary(isSilent);
   }
 
   /** “Today” is the day on which the metrics were read, which is fixed for the sample. */
@@ -184,11 +214,11 @@ class Page {
     for (const chart of this.charts) chart.show(page.from, page.to);
   }
 
-  /** The zoomed range to keep after a refresh, if the new page still covers it. */
+  /** The zoomed range to keep after a refresh or a window reload, if the new page still covers it. */
   private keptRange({ span, from, to }: HealthPage): MsRange | undefined {
     const { page, range } = this;
-    if (page === undefined || range === undefined || page.span !== span) return undefined;
-    const isPart = range.from !== page.from || range.to !== page.to;
+    if (range === undefined || (page !== undefined && page.span !== span)) return undefined;
+    const isPart = range.from !== page?.from || range.to !== page.to;
     return isPart && range.from >= from && range.to <= to ? range : undefined;
   }
 
@@ -197,6 +227,7 @@ class Page {
     const { strings, page } = this;
     if (page === undefined) return;
     this.events = events;
+    this.areEventsUnknown = isPart && events.times.length === 0;
     const whole = { from: page.from, to: page.to };
     this.timeline = new TimelineView(
       events,
@@ -227,6 +258,10 @@ class Page {
     clearTimeout(this.debounceTimer);
     this.debounceTimer = setTimeout(() => {
       for (const chart of this.charts) chart.show(range.from, range.to);
+      this.send({
+        type: 'layout',
+        layout: { zoom: (this.page && this.keptRange(this.page)) ?? null },
+      });
     }, debounceMs);
   }
 
@@ -257,7 +292,7 @@ class Page {
   }
 
   private showNotes(notes: readonly string[]): void {
-    this.notes.replaceChildren(...notes.map((note) => element('p', {}, note)));
+    this.notes.replaceChildren(...[...new Set(notes)].map((note) => element('p', {}, note)));
   }
 
   private offerLogCheck(): void {
@@ -280,7 +315,7 @@ class Page {
     const { strings, page, events, format } = this;
     if (page === undefined || this.table.hidden) return;
     this.table.replaceChildren(
-      ...(events
+      ...(events && !this.areEventsUnknown
         ? [renderEventTable(events, strings, format, (row) => this.send({ type: 'open', row }))]
         : []),
       ...page.charts.map((chart) => renderMetricTables(chart, strings, format)),
@@ -349,7 +384,17 @@ let page: Page | undefined;
 window.addEventListener('message', ({ data }) => {
   const message = data as ToPage;
   if (message.type === 'strings')
-    page ??= new Page(message.strings, message.zone, (sent) => api.postMessage(sent));
+    page ??= new Page(
+      message.strings,
+      message.zone,
+      (sent) => api.postMessage(sent),
+      message.layout,
+    );
+  else if (message.type === 'state') api.setState(message.state);
   else page?.receive(message);
 });
+watchHost(
+  (ping) => api.postMessage(ping),
+  (isSilent) => page?.showHostState(isSilent),
+);
 api.postMessage({ type: 'ready' });

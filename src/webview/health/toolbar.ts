@@ -3,9 +3,15 @@ import { Tabs } from '../explorer/tabs';
 import { TimeMenu } from '../explorer/timeMenu';
 import { ZoneSwitch } from '../explorer/zoneSwitch';
 import { button, element } from '../rendering';
-import type { HealthPage, HealthSummary, HealthSpan, HealthStrings } from './messages';
+import type {
+  HealthLayout,
+  HealthPage,
+  HealthSummary,
+  HealthSpan,
+  HealthStrings,
+} from './messages';
 
-export type HealthViewId = 'charts' | 'table';
+export type HealthViewId = NonNullable<HealthLayout['view']>;
 
 export interface ToolbarHost {
   /** Loads a span ending now, or reloads the current one. */
@@ -35,6 +41,7 @@ export class Toolbar {
     private readonly strings: HealthStrings,
     views: ReadonlyMap<HealthViewId, { readonly root: HTMLElement }>,
     private readonly host: ToolbarHost,
+    { view: firstView = 'charts', isSideBySide = false }: HealthLayout,
   ) {
     this.zones = new ZoneSwitch(strings, (zone) => host.setZone(zone));
     this.tabs = new Tabs(strings, views, (view) => host.showView(view));
@@ -43,7 +50,7 @@ export class Toolbar {
     const toggleColumn = (): void => {
       layout.textContent = host.toggleColumn() ? strings.sideBySide : strings.column;
     };
-    const layout = button(strings.sideBySide, toggleColumn, link);
+    const layout = button(isSideBySide ? strings.column : strings.sideBySide, toggleColumn, link);
     this.links = [
       layout,
       button(strings.png, () => host.savePicture(), link),
@@ -58,7 +65,7 @@ export class Toolbar {
       this.banner,
     ];
     this.status.title = strings.trailDelay;
-    this.tabs.show('charts');
+    this.tabs.show(firstView);
   }
 
   /** Called when the metrics have arrived, while the events are still loading. */
@@ -80,6 +87,10 @@ export class Toolbar {
       ` ${caveat}`,
     );
     this.banner.append(element('p', { class: level }, levelIcon(level), text));
+  }
+
+  hideSummary(isHidden: boolean): void {
+    this.banner.hidden = isHidden;
   }
 
   showStatus(text: string, chosen = this.span): void {

@@ -276,7 +276,7 @@ describe('a stream of CloudWatch Logs', () => {
     await until('the older events of both are shown', () => document.lineCount === lines + 10);
   });
 
-  it('reloads when its connection is changed to another endpoint', async () => {
+  it('keeps its events when its connection is changed, until a fetch replaces all of them', async () => {
     const other = await startEndpoint();
     const address = { connection, logGroup: '/aws/cloudhsm/cluster-odd', stream: 'hsm-both' };
     const [here, elsewhere] = [auditText({ sequence: 7 }), auditText({ sequence: 77 })];
@@ -294,7 +294,19 @@ describe('a stream of CloudWatch Logs', () => {
       const { document } = await vscode.window.showTextDocument(streamUri(address));
       assert.deepEqual(shownEvents(document), [here]);
       await connectTo(other);
+      assert.equal(
+        Buffer.from(await vscode.workspace.fs.readFile(document.uri))
+          .toString()
+          .trim(),
+        here,
+      );
+      assert.deepEqual(
+        other.requests.filter(({ operation }) => operation === 'GetLogEvents'),
+        [],
+      );
+      await vscode.commands.executeCommand('cloudhsm.openNewerEvents');
       await until('the other account is shown', () => shownEvents(document)[0] === elsewhere);
+      assert.deepEqual(shownEvents(document), [elsewhere]);
     } finally {
       await connectTo(endpoint);
       await closeEditors();
@@ -310,15 +322,20 @@ describe('a stream of CloudWatch Logs', () => {
   });
 
   describe('whose fetch is cancelled', () => {
-    const createStream = (): FetchedStream =>
+    const createStream = (
+      source = new CloudWatchSource({
+        name: connection,
+        region: 'us-east-1',
+        endpoint: endpoint.url,
+      }),
+    ): FetchedStream =>
       new FetchedStream(
         {
           connection,
           logGroup: stored.stream.cluster.logGroup,
           stream: stored.stream.name,
         },
-        () =>
-          new CloudWatchSource({ name: connection, region: 'us-east-1', endpoint: endpoint.url }),
+        () => source,
         emptyStore,
         () => 0,
       );

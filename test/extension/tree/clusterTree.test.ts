@@ -238,7 +238,8 @@ describe('the tree of clusters', () => {
     const prod = await row('prod');
     const test = await row('test');
     for (const connection of [prod, test]) await rows(connection);
-    await refresh({ tree, renewCredentials: () => undefined } as CommandContext)(
+    const retries: CommandContext['retries'] = { request: () => undefined };
+    await refresh({ tree, retries, renewCredentials: () => undefined } as CommandContext)(
       prod.node as never,
     );
     assert.deepEqual(sources.test.requests, ['clusters 0', 'clusters 0']);

@@ -57,6 +57,7 @@ describe('a connection that is added or moved to another region', () => {
       profiles: () => Promise.resolve([]),
       tree: sidebar.tree,
       renewCredentials: () => undefined,
+      retries: { request: () => undefined },
       log: { warn: () => undefined },
     } as unknown as CommandContext;
   });

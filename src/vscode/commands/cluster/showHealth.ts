@@ -30,8 +30,13 @@ export const showHealth: CommandFactory =
     if (node === undefined) return;
     const { cluster } = node.kind === 'cluster' ? node : node.parent;
     const connection = connectionNodeOf(node)?.name ?? '';
-    (await context.healthViews()).show({ connection, cluster }, viewActions(context));
+    await (await context.healthViews()).show({ connection, cluster }, viewActions(context));
   };
+
+/** Restores a health view after a window reload. */
+export const restoreHealth: CommandFactory =
+  (context) => async (panel: vscode.WebviewPanel, state: unknown) =>
+    (await context.healthViews()).restore(panel, state, viewActions(context));
 
 function viewActions(context: CommandContext): HealthActions {
   const withReporting = <Args extends unknown[]>(act: (...args: Args) => Promise<void>) =>

@@ -35,6 +35,7 @@ export async function openDecodedText(
   event?: LogRow,
 ): Promise<void> {
   const uri = decodedViewUri(address);
+  await decoded.releaseOutdated(uri);
   const view = await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Window, title: vscode.l10n.t('Decoding') },
     () => decoded.syncView(uri),

@@ -1,0 +1,102 @@
+import * as vscode from 'vscode';
+import { toExploredLog } from '../../answers/explorerModel/exploredLog';
+import type { ExplorerFacts } from '../../answers/explorerModel/explorerFacts';
+import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
+import { resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
+import { ReadAction } from '../../answers/explorerModel/pageNotes';
+import type { TailViewer } from '../../answers/loaders/logLoader';
+import { hostSlicing, inSlices } from '../../log/collections/slices';
+import { parseSearch } from '../../log/search/parseSearch';
+import { type Search, usesField } from '../../log/search/search';
+import { clockOfNow } from '../../log/search/searchTimes';
+import { printable } from '../../log/text/printable';
+import { msToUsecs } from '../../log/time/units';
+import { HumanError } from '../../sources/humanError';
+import type { HeldLogs, HoldRequest } from '../decodedText/decodedDocuments';
+import type { SourceLog } from '../decodedText/sourceLogs';
+import type { ExplorerDocument } from './explorerSource';
+import type { TabHost } from './tabHost';
+
+/** Keeps the logs of an explorer's address open for a text view, which needs no explorer tab. */
+export class HeldExplorerLogs implements HeldLogs {
+  private readonly search: Search;
+  private readonly viewer: TailViewer = { wantsLive: () => false, isVisible: () => true };
+  private readonly closed = new AbortController();
+  private readonly firstRead: Promise<void>;
+  private readonly subscriptions: vscode.Disposable;
+  private release: (() => void) | undefined;
+  /** The result of `findIncidents`, until the logs or the rules change. */
+  private resolved: Promise<Search> | undefined;
+
+  constructor(
+    private readonly document: ExplorerDocument,
+    { search, isTail, isWhole, changed }: HoldRequest,
+    private readonly rules: TabHost['rules'],
+  ) {
+    const { loading, nowMs, safety } = document.source;
+    this.search = parseSearch(search, clockOfNow(msToUsecs(nowMs())));
+    if (isWhole === true) loading.loader.request(ReadAction.rest, this.search);
+    this.firstRead = loading.loadFor(this.search, this.closed.signal);
+    if (isTail) loading.follow(this.viewer);
+    const onChange = (): void => {
+      // Logs that are half read may lack the incident.
+      if (!loading.isReading) this.resolved = undefined;
+      changed();
+    };
+    const inputs = [loading, rules, safety].flatMap((input) => input?.onDidChange(onChange) ?? []);
+    this.subscriptions = vscode.Disposable.from(...inputs, document);
+  }
+
+  get isOutdated(): boolean {
+    return this.document.source.connection?.isOutdated === true;
+  }
+
+  async logs(): Promise<readonly SourceLog[]> {
+    await this.firstRead;
+    const { loading, sourceLog } = this.document.source;
+    const { error, loaded } = loading;
+    if (error !== undefined && loaded.logs.length === 0) throw error;
+    this.release?.();
+    this.release = this.closed.signal.aborted ? undefined : loaded.hold?.();
+    const logs = loaded.logs.map((log) => sourceLog(log, this.search));
+    const notes = error === undefined ? [] : [printable(error.message, 1024)];
+    if (loaded.clients?.length)
+      notes.push(vscode.l10n.t('Client logs are left out. The explorer shows them.'));
+    if (notes.length === 0) return logs;
+    if (logs.length === 0) throw new HumanError(notes.join(' '));
+    return logs.map((log) => ({ ...log, missing: [log.missing, ...notes].join(' ').trim() }));
+  }
+
+  findIncidents(): Promise<Search> | undefined {
+    if (!usesField(this.search, 'incident')) return undefined;
+    return (this.resolved ??= this.audit().then((facts) => {
+      const search = resolveIncidentTerms(this.search, facts);
+      // Without a note, an unknown incident would look like one without events.
+      const unknown = search.faults.filter((fault) => !this.search.faults.includes(fault));
+      return {
+        ...search,
+        notes: [...(search.notes ?? []), ...unknown.map(({ sentence }) => sentence)],
+      };
+    }));
+  }
+
+  dispose(): void {
+    this.closed.abort();
+    this.release?.();
+    this.document.source.loading.unfollow(this.viewer);
+    this.subscriptions.dispose();
+  }
+
+  /** Applies the rules as an explorer of these logs does, so that the incidents have the same ids. */
+  private async audit(): Promise<ExplorerFacts> {
+    const { loading, nowMs, safety } = this.document.source;
+    const { logs, unread = [] } = loading.loaded;
+    const rules = await this.rules.current();
+    const model = new ExplorerModel({ nowMs, locale: vscode.env.language });
+    model.setState({ ...model.facts.state, canFetch: loading.loader.canFetch, unread });
+    await inSlices(model.setLogs(logs.map(toExploredLog)), hostSlicing);
+    await inSlices(model.replay(), hostSlicing);
+    await inSlices(model.checkRules(rules, safety?.current(model.hasKeyStore)), hostSlicing);
+    return model.facts;
+  }
+}
