@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { systemClock } from '../sources/clock';
+import type { RequestLog } from '../sources/cloudwatch/calls/requestLog';
 import { RequestRates } from '../sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from '../sources/cloudwatch/credentials/mfaSessions';
@@ -14,7 +15,7 @@ import type { ClusterTree } from './tree/clusterTree';
 import { askForMfaCode, showSignInWarning } from './ui/credentialPrompts';
 
 /** The window's connections, with the sign-ins and request quotas that they share. */
-export function openAwsAccess(watchRequest: ClusterTree['watchRequest']) {
+export function openAwsAccess(watchRequest: ClusterTree['watchRequest'], requestLog: RequestLog) {
   let renewals = 0;
   const mfa = new MfaSessions(askForMfaCode, { warn: showSignInWarning });
   const retries = new ConnectionRetries();
@@ -22,6 +23,7 @@ export function openAwsAccess(watchRequest: ClusterTree['watchRequest']) {
     renewals: () => renewals,
     mfa,
     proxy: editorProxy,
+    requestLog,
     onSharedName: warnOfSharedName,
     rates: new RequestRates(systemClock),
     watchRequest: (name: string, action: string) => {

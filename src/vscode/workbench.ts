@@ -32,6 +32,7 @@ import { ClusterTree } from './tree/clusterTree';
 import { Favourites } from './tree/favourites';
 import { TreeTimeFormat } from './tree/itemText';
 import { systemClock } from '../sources/clock';
+import { RequestLog } from '../sources/cloudwatch/calls/requestLog';
 import { listProfiles } from '../sources/cloudwatch/credentials/profiles';
 import { openSavedText } from '../sources/files/savedText';
 import { LogListings } from './listings/logListings';
@@ -81,7 +82,8 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
   const knownListings = new KnownListings(listings);
   const nowMs = (): number => Date.now();
   const showSample = new ConfigValue('showSample', true);
-  const access = openAwsAccess((name, action) => tree.watchRequest(name, action));
+  const requestLog = new RequestLog((line) => log.debug(line));
+  const access = openAwsAccess((name, action) => tree.watchRequest(name, action), requestLog);
   const { connections, retries, sourceOf, promptingSourceOf, allowPrompts } = access;
   const cache = openWindowCache(host, connections);
   const streams = new StreamDocuments(access, cache.streamStore, nowMs, logError);
@@ -226,6 +228,7 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       streams.retryFailed(connection);
       tree.retryFailed((_, { name }) => name === connection).catch(logError);
     }),
+    log.onDidChangeLogLevel(() => requestLog.repeatCredentials()),
     teamRules.onDidChange(host.onSharingChanged),
     showSample.onDidChange(() => tree.connectionsChanged()),
     // The user may have signed in or reconnected in another program.
