@@ -160,9 +160,12 @@ function findContinuedRoutine(
   const pause = Math.max(dayUsecs, thresholds.alikeFactor * longestPause(unknown.times));
   const isRoutine = context.isRegular(unknown.times);
   // The log may have this login, although a gap has made its user uncertain.
-  const mayBeNamed =
-    unknown.subject === undefined || facts.record.hsmLoginOf(refs.at(0)) !== undefined;
+  const hsmLogin = unknown.count > 0 ? facts.record.hsmLoginOf(refs.at(0)) : undefined;
+  const mayBeNamed = unknown.subject === undefined || hsmLogin !== undefined;
+  // Between one user's login and its end, gaps must not hide a command in another user's routine.
+  const likely = hsmLogin?.hasLeft ? context.subjectOf(hsmLogin.login.user) : undefined;
   return named.find((host) => {
+    if (likely !== undefined && host.subject !== likely) return false;
     // An unnamed connection can continue a routine only just after the log's start or a gap.
     const since = firstUsecs - Math.max(pause, (host.lastUsecs - host.firstUsecs) / host.count);
     const wasAtWork = mayBeNamed || facts.gapsBetween(since, firstUsecs).length > 0;

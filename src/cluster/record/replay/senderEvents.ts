@@ -80,15 +80,18 @@ export class SenderEvents {
   }
 
   private onConnection(event: ReplayEvent, connection: Connection): void {
-    const { user, facts } = event.fields;
+    const { user, facts, table, row } = event.fields;
     const { command, userType: type } = facts;
     const { logins, copies } = this.tables;
+    // The type follows the name. If the log ends without it, the name may have lost letters.
+    const mayBeCut = type === undefined && row === table.length - 1 && user !== connection.user;
     connection.closeSessions();
     connection.user = command === 'login' ? user : undefined;
     // A login without a name still ends the previous one.
     if (command === 'connect' || (command === 'login' && user === undefined))
       logins.connect(connection, event);
-    else if (command !== 'login') logins.end(connection, user, type, event, command === 'logout');
+    else if (command !== 'login')
+      logins.end(connection, mayBeCut ? undefined : user, type, event, command === 'logout');
     else if (user !== undefined) {
       const original = logins.login(connection, user, type, event);
       if (original !== undefined) copies.add(event.ref, original);

@@ -155,12 +155,14 @@ export class BootConnections {
     return { boot: this, connection, number: 2 * at + (hsmLogin === none ? 1 : 0), isOver };
   }
 
-  /** Whether a gap between the login and an event could hide another login. */
+  /**
+   * Whether a gap between the login and an event could hide another login. A logout that names the
+   * user rules that out, but only back to the last gap before it.
+   */
   isDoubtful(hsmLogin: number, sequence: number): boolean {
-    const index = this.doubtfulGapEnds.indexAt(sequence);
-    return (
-      index !== none &&
-      (this.doubtfulGapEnds.values[index] ?? 0) > this.hsmLogins.named.at(hsmLogin)
-    );
+    const { doubtfulGapEnds: gaps, hsmLogins } = this;
+    const index = gaps.indexAt(sequence);
+    if (index === none || (gaps.values[index] ?? 0) <= hsmLogins.from.at(hsmLogin)) return false;
+    return gaps.indexAt(hsmLogins.named.at(hsmLogin)) !== index;
   }
 }

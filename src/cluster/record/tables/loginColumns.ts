@@ -28,10 +28,8 @@ export interface HsmLogin {
   readonly login: Login;
   /** The CN_LOGIN on this HSM. */
   readonly event: EventRef | undefined;
-  /** The sequence number of its first event. */
-  readonly from: number;
-  /** The sequence number of the last event on the connection that names the user. */
-  readonly named: number;
+  /** Whether this HSM recorded that the client left. */
+  readonly hasLeft: boolean;
   /** The logout that names the user, if the CN_LOGIN is missing. */
   readonly logout: EventRef | undefined;
 }
@@ -125,10 +123,14 @@ export class HsmLoginColumns {
   /** `Connection.index`. */
   readonly connection = new IntegerList();
   readonly event = new NumberList<EventRef>();
+  /** The sequence number of its first event. */
   readonly from = new NumberList();
   /** The last sequence number; Infinity if it is still open or ended on another HSM. */
   readonly to = new NumberList();
+  /** The sequence number of the last event on the connection that names the user. */
   readonly named = new NumberList();
+  /** 1 for true. */
+  readonly hasLeft = new IntegerList();
   /** The same login on the next HSM. */
   readonly next = new IntegerList();
   /** A map, because few HSM logins have one. */
@@ -144,6 +146,7 @@ export class HsmLoginColumns {
     this.from.add(from);
     this.to.add(Infinity);
     this.named.add(from);
+    this.hasLeft.add(0);
     const first = this.logins.firstHsmLogin.at(login);
     if (first === none) this.logins.firstHsmLogin.set(login, hsmLogin);
     else {
@@ -173,8 +176,7 @@ export class HsmLoginColumns {
     return {
       login: this.logins.view(this.login.at(hsmLogin)),
       event: unlessNaN(this.event.at(hsmLogin)),
-      from: this.from.at(hsmLogin),
-      named: this.named.at(hsmLogin),
+      hasLeft: this.hasLeft.at(hsmLogin) === 1,
       logout: this.logout.get(hsmLogin),
     };
   }

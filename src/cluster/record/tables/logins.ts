@@ -20,7 +20,7 @@ const maxAtOnce = 128;
 export class LoginTracker {
   readonly all = new LoginColumns();
   readonly hsmLogins = new HsmLoginColumns(this.all);
-  /** Counts logins known only from their end. Each changes the sender of earlier events. */
+  /** Counts logins that only their end reveals or confirms. Each changes the sender of earlier events. */
   foundLate = 0;
   /** See `HsmClocks.areLoginsSlow`. */
   areSlow = false;
@@ -135,7 +135,7 @@ export class LoginTracker {
       const login = hsmLogins.login.at(open);
       const isExecuting = !this.copiedEnds[kind] || this.all.firstHsmLogin.at(login) === open;
       const endsTwin = isExecuting && this.twins.has(login);
-      hsmLogins.named.set(open, sequence);
+      this.markLeft(open, boot, user);
       this.all.left.set(login, event.timeUsecs);
       if (endsTwin) this.twins.separate(open);
       if (isLogout || endsTwin) this.all.end(login, boot, event.timeUsecs);
@@ -146,7 +146,7 @@ export class LoginTracker {
       connection.lastClosedSequence < hsmLogins.from.at(last)
     ) {
       hsmLogins.to.set(last, sequence);
-      hsmLogins.named.set(last, sequence);
+      this.markLeft(last, boot, user);
       this.foundLate++;
       const login = hsmLogins.login.at(last);
       const isCopy =
@@ -164,6 +164,14 @@ export class LoginTracker {
         this.addFromGap(connection, user, userType, event);
     }
     connection.lastClosedSequence = sequence;
+  }
+
+  /** Records that a login's client left. Only an event with a name confirms who that was. */
+  private markLeft(hsmLogin: number, boot: BootConnections, user: string | undefined): void {
+    this.hsmLogins.hasLeft.set(hsmLogin, 1);
+    if (user === undefined) return;
+    if (boot.isDoubtful(hsmLogin, boot.sequence)) this.foundLate++;
+    this.hsmLogins.named.set(hsmLogin, boot.sequence);
   }
 
   private hasJustEnded(
@@ -200,7 +208,7 @@ export class LoginTracker {
     all.left.set(login, end.timeUsecs);
     const hsmLogin = this.addHsmLogin(login, connection, noEvent, gapEnd);
     hsmLogins.to.set(hsmLogin, sequence);
-    hsmLogins.named.set(hsmLogin, sequence);
+    this.markLeft(hsmLogin, boot, user);
     hsmLogins.logout.set(hsmLogin, end.ref);
   }
 

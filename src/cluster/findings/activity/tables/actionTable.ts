@@ -177,8 +177,7 @@ export class ActionRow implements FactRow<Columns> {
     const hadToken = record.hadToken(event);
     if (facts.isPart || facts.lacksOtherHsms(timeUsecs)) {
       // Only the logout shows that this HSM executed the commands, and so would have seen the token.
-      const hsmLogin = record.hsmLoginOf(event);
-      if (hadToken || hsmLogin === undefined || hsmLogin.named === hsmLogin.from) return undefined;
+      if (hadToken || record.hsmLoginOf(event)?.hasLeft !== true) return undefined;
     }
     const gaps = facts.gapsBetween(
       record.usecsOf(actor.login),
