@@ -1,6 +1,5 @@
-import { hsmInPath, namesInPath, streamOfFileName } from '../../sources/files/pathNames';
 import { type Batch, EventBatch } from './eventBatch';
-import { type FileNames, HsmGuesses } from './hsmGuesses';
+import { type FileNames, findFileNames, HsmGuesses } from './hsmGuesses';
 
 interface BatchedFile {
   readonly name: string;
@@ -20,11 +19,7 @@ export function withGuessedHsms<File extends BatchedFile>(
   files: readonly File[],
   given: string | undefined,
 ): readonly File[] {
-  const named = files.map((file): readonly [File, FileNames] => {
-    const known = namesInPath(file.name).stream ?? given;
-    const inPath = hsmInPath(file.name);
-    return [file, { known, inPath, isOwn: !!inPath && inPath === streamOfFileName(file.name) }];
-  });
+  const named = files.map((file) => [file, findFileNames(file.name, given)] as const);
   let tested: Promise<HsmGuesses> | undefined;
   async function* read(file: File, names: FileNames, maxKept?: number): AsyncIterable<Batch> {
     let piped = 0;

@@ -9,6 +9,7 @@ import { enterStreams } from '../../log/containers/unwrappedPart';
 import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { addTo, getOrAdd } from '../../log/collections/maps';
 import type { LogPart } from '../../log/table/logPart';
+import { hsmInPath, namesInPath, streamOfFileName } from '../../sources/files/pathNames';
 
 /** What names the events of a file, besides their records. The object identifies the file. */
 export interface FileNames {
@@ -29,7 +30,7 @@ export class HsmGuesses {
   private readonly files = new Map<FileNames, SampledFile>();
   private readonly refuted = new Set<string | undefined>();
 
-  add(file: FileNames, { log, guesses }: LogPart): void {
+  add(file: FileNames, { log, guesses }: Pick<LogPart, 'log' | 'guesses'>): void {
     const own = getOrAdd(this.files, file, (): SampledFile => ({ events: [], guesses: new Set() }));
     for (const event of sampleEvents(log.table)) own.events.push(event);
     for (const guess of guesses ?? []) own.guesses.add(guess);
@@ -93,4 +94,11 @@ export class HsmGuesses {
     for (const [id, events] of byId)
       if (hasOtherPartition(events) || (!isUsualHsmId(id) && !fitOneHsm(events))) yield id;
   }
+}
+
+/** @param given the stream name to use if the file name gives none */
+export function findFileNames(file: string, given: string | undefined): FileNames {
+  const known = namesInPath(file).stream ?? given;
+  const inPath = hsmInPath(file);
+  return { known, inPath, isOwn: !!inPath && inPath === streamOfFileName(file) };
 }

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import { AuditLog } from '../../log/table/auditLog';
+import { nameAfterPath } from '../../answers/input/documentOrigin';
 import { unwrapDocument, type UnwrappedText } from '../../answers/input/unwrappedText';
 import { detectWrappingContainer } from '../../log/containers/containers';
 import { parseTextClaims } from '../../log/containers/notes/pages';
@@ -121,7 +122,7 @@ export class SourceLogs {
     const log = inSlices(AuditLog.inSteps(text, this.logs.get(key)), hostSlicing).then(
       (indexed) => {
         if (this.indexing.get(key)?.log === log) this.logs.set(key, indexed);
-        return indexed;
+        return nameAfterPath(indexed, source.path);
       },
     );
     this.indexing.set(key, { text, log });

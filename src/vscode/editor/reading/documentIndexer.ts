@@ -1,4 +1,5 @@
 import type * as vscode from 'vscode';
+import { nameAfterPath } from '../../../answers/input/documentOrigin';
 import { prepareSingleLogRecord } from '../../../cluster/subjects/singleLogRecord';
 import { AuditLog } from '../../../log/table/auditLog';
 import { EventTable } from '../../../log/table/eventTable';
@@ -29,7 +30,7 @@ export class DocumentIndexer {
   /** Synchronously returns the log with its full text. Valid only while `isCurrent`. */
   indexSync(): AuditLog {
     // Starting over with the whole text is faster than finishing chunk by chunk.
-    this.log ??= AuditLog.of(this.document.getText());
+    this.log ??= nameAfterPath(AuditLog.of(this.document.getText()), this.document.uri.path);
     this.log.content.toString(); // pins the text against later edits
     return this.log;
   }
@@ -38,7 +39,7 @@ export class DocumentIndexer {
   readonly index = lazy(async () => {
     const steps = readingSteps(this.document, this.openSaved);
     const log = await this.run(steps, () => this.log === undefined);
-    return (this.log ??= log);
+    return (this.log ??= log && nameAfterPath(log, this.document.uri.path));
   });
 
   /** Builds the record of the indexed log, unless the document is edited or closed first. */

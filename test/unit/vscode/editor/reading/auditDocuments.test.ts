@@ -8,6 +8,7 @@ import { clusterStory } from '../../../../fixtures/cluster/clusterStory';
 
 /** A minimal document that can be edited and closed. */
 class FakeDocument {
+  readonly uri = { path: '/audit.log' };
   version = 1;
   isClosed = false;
   /** A large one is tested in VS Code itself. */
