@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { scriptedLogs } from '../../fixtures/cluster/scriptedLog';
 import { auditLog, auditText, someTimeUsecs } from '../auditTexts';
 import {
   closeEditors,
@@ -42,6 +43,18 @@ describe('the outline of an audit log', () => {
         ['03:12:07.140 CN_LOGIN failed', 'payments_app', vscode.SymbolKind.Event],
         ['03:12:07.140 CN_GENERATE_KEY', '', vscode.SymbolKind.Field],
       ],
+    );
+  });
+
+  it('tells the target of a command from its sender, in both log formats', async () => {
+    const { log } = scriptedLogs(
+      '0 a 1.1 DELETE_USER bob',
+      '1 a 1.1 DELETE_USER admin | Target User Name : eve',
+    )[0]!;
+    const symbols = await symbolsOf(await writeAndOpen('outline/target.hsmaudit', log.text));
+    assert.deepEqual(
+      symbols.map(({ detail }) => detail),
+      ['bob (target)', 'eve (target), by admin'],
     );
   });
 

@@ -38,17 +38,17 @@ export class EventNames {
     return user === undefined ? '' : this.printed(user);
   }
 
-  /** An event's keys if one has a label, and otherwise its user. Safe for a label. */
+  /** An event's keys if one has a label, and otherwise its users. Safe for a label. */
   subject(row: number): string {
     const {
       labelAt,
       log: { table },
     } = this;
-    if (labelAt === undefined) return this.user(row);
+    if (labelAt === undefined) return this.involvedUsers(row);
     const keys = readPrintedKeys(table, row).map(
       (key) => [key, labelAt(key, table.timeUsecs(row))] as const,
     );
-    if (keys.every(([, label]) => label === undefined)) return this.user(row);
+    if (keys.every(([, label]) => label === undefined)) return this.involvedUsers(row);
     // Each label is short already. A second cut could lose a handle.
     return plainLabel(keys.map((key) => labelledHandle(...key)).join(', '), Infinity);
   }
@@ -56,6 +56,18 @@ export class EventNames {
   /** The icon for the opcode's category. */
   kind(row: number): vscode.SymbolKind {
     return this.named(row).kind;
+  }
+
+  /** Marks a target as such, because `User Name` is the target in older logs, and the sender in newer ones. */
+  private involvedUsers(row: number): string {
+    const { table } = this.log;
+    const [user, target] = [this.user(row), table.targetUser(row)];
+    if (user === '') return '';
+    if (target !== undefined && table.user(row) !== undefined)
+      return vscode.l10n.t('{0} (target), by {1}', this.printed(target), user);
+    const isTarget =
+      target !== undefined || opcodeByName(table.opcode(row) ?? '')?.users === 'target';
+    return isTarget ? vscode.l10n.t('{0} (target)', user) : user;
   }
 
   /** Cached per `ShapeFacts`. */
