@@ -1,10 +1,11 @@
-/** Times hovers on every kind of field in a 10,000-event log. */
+/** Times hovers on every kind of field in a 10,000-event log, and the first hover of a very busy key. */
 import * as path from 'node:path';
 import type * as vscode from 'vscode';
 import type { AuditLog } from '../../src/log/table/auditLog';
 import { Locale } from '../../src/log/time/moments';
 import type { AuditDocuments } from '../../src/vscode/editor/reading/auditDocuments';
 import type { AuditHover } from '../../src/vscode/hovers/auditHover';
+import { scriptedTexts } from '../fixtures/cluster/scriptedLog';
 import { loadWithFakeVscode } from './fakeVscode';
 import { auditLogText, certificateEvent } from './fixtures/auditLog';
 import { openDocument } from './fixtures/openDocument';
@@ -21,6 +22,9 @@ const places = amount(200, 5);
 /** Samples per position. Taking the median filters out GC pauses. */
 const hoversAtPlace = 9;
 const maxMs = 1;
+const busyKeyEvents = amount(100_000, 300);
+const busyKeyRounds = 5;
+const maxBusyKeyMs = 50;
 const nowMs = Date.UTC(2026, 0, 1);
 
 const sources = path.resolve(__dirname, '../../src');
@@ -77,6 +81,35 @@ function timesAtPlaces(
     });
   }
   return { medians: times.map(median), slowest: Math.max(...times.flat()) };
+}
+
+/** The first hover of a handle that every event names. It builds the index of keys; the log is already replayed. */
+function measureBusyKey(modules: EditorModules, what: string, opcodes: readonly string[]): Figure {
+  const commands = Array.from(
+    { length: busyKeyEvents },
+    (_, at) => `${at + 1} a 1.1 ${opcodes[at % opcodes.length]} 7`,
+  );
+  const [text = ''] = scriptedTexts(['0 a 1.1 LOGIN app', ...commands]).values();
+  const document = openDocument(text);
+  const rounds = Array.from({ length: busyKeyRounds }, () => {
+    const documents = new modules.documents();
+    const hover = new modules.hover(documents, new Locale(() => nowMs, 'en'));
+    const log = documents.readSync(document);
+    const timeHover = (label: string): number =>
+      milliseconds(() =>
+        hover.hoverIn(log, document, document.positionAt(text.lastIndexOf(label))),
+      );
+    timeHover('Opcode');
+    return { first: timeHover('Priv/Secret'), next: timeHover('Priv/Secret') };
+  });
+  const first = median(rounds.map((round) => round.first));
+  const next = median(rounds.map((round) => round.next));
+  return {
+    what: `First hover on ${what} with ${countWords(busyKeyEvents)} events`,
+    measured: timeWords(first),
+    beside: { what: 'the next hover', measured: timeWords(next), ratio: first / next },
+    goal: { words: `under ${timeWords(maxBusyKeyMs)}`, met: first < maxBusyKeyMs },
+  };
 }
 
 function hoverBench(): void {
@@ -155,6 +188,8 @@ function hoverBench(): void {
         },
         goal: { words: `worst under ${timeWords(maxMs)}`, met: figure.worst < maxMs },
       })),
+      measureBusyKey(modules, 'a key', ['NIST_AES_WRAP']),
+      measureBusyKey(modules, 'a reused handle', ['GENERATE_KEY', 'DESTROY_OBJECT']),
     ],
   );
 }

@@ -7,7 +7,7 @@ import {
   mapLeaves,
   searchedIncident,
 } from '../../log/search/search';
-import { eventIdAt, eventIdOfRow } from './columns/eventIds';
+import { eventIdAt, eventIdOfRow, findEventById } from './columns/eventIds';
 import type { ExplorerFacts } from './explorerFacts';
 import type { LocatedIncident, LocatedIncidents } from './overview/locatedIncidents';
 
@@ -24,10 +24,17 @@ export function findIncidentById(
   );
 }
 
-/** Whether a link with this search leads out of a stream's tab: an incident belongs to the cluster. */
-export function leavesScope(search: Search, facts: ExplorerFacts): boolean {
-  const located = findIncidentById(searchedIncident(search), facts);
-  return facts.scope !== undefined && located !== undefined;
+/**
+ * Whether a link leads out of a stream's tab: to an incident, which belongs to the cluster, or to another HSM.
+ * @param eventId the event that the link selects
+ */
+export function leavesScope(search: Search, facts: ExplorerFacts, eventId?: string): boolean {
+  const { scope, logs, events } = facts;
+  if (scope === undefined) return false;
+  if (findIncidentById(searchedIncident(search), facts) !== undefined) return true;
+  const position = eventId === undefined ? undefined : findEventById(eventId, logs, events);
+  const hsm = position === undefined ? undefined : events.kindAt(position)?.hsm;
+  return hsm !== undefined && !scope.createHsmTest(events.kinds)(hsm);
 }
 
 /** Looks up the `incident:` terms of a search. An unknown id is a fault and matches nothing. */

@@ -71,10 +71,11 @@ export class TimeFormatter {
   }
 
   /** `12 March 2026, 03:14:13.094218 UTC` */
-  full(usecs: number, precision: 'seconds' | 'microseconds' = 'microseconds'): string {
+  full(usecs: number, precision: 'minutes' | 'seconds' | 'microseconds' = 'microseconds'): string {
     if (!isDate(usecs)) return l10n.t('no time');
     const fraction = String(((usecs % secondUsecs) + secondUsecs) % secondUsecs).padStart(6, '0');
-    const time = precision === 'seconds' ? this.time(usecs) : `${this.time(usecs)}.${fraction}`;
+    const whole = precision === 'minutes' ? this.minute(usecs) : this.time(usecs);
+    const time = precision === 'microseconds' ? `${whole}.${fraction}` : whole;
     return `${this.dateFormat.format(usecsToMs(usecs))}, ${time} ${this.days.offsetName(usecs)}`;
   }
 
@@ -140,6 +141,14 @@ export class TimeFormatter {
     if (days === 0) return l10n.t('at {0}', minute);
     if (days === 1) return l10n.t('yesterday at {0}', minute);
     return l10n.t('on {0} at {1}', this.date(usecs), minute);
+  }
+
+  /** Seen from another event: `at 03:14:13` on the same day, or else `on 12 March at 03:14:13`. */
+  seenFrom(usecs: number, otherUsecs: number): string {
+    const [date, time] = [this.date(usecs), this.time(usecs)];
+    return date === this.date(otherUsecs)
+      ? l10n.t('at {0}', time)
+      : l10n.t('on {0} at {1}', date, time);
   }
 
   /** `12 March`, with the year unless it is the current one. */

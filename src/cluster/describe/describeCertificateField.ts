@@ -44,7 +44,7 @@ export function describeCertificateField(
       return { ...general, paragraphs: [momentPhrase(ms && msToBigUsecs(ms), locale)] };
     }
     case 'objectHandle':
-      return { ...general, ...describeObject(value, context) };
+      return { ...general, ...describeObject(value, locale, context) };
     case 'attributes':
     case 'unknown':
       return general;
@@ -76,7 +76,11 @@ function describeResult(name: string): Partial<HoverDescription> {
   return { title, paragraphs: advicePhrases(response), ...citeFact(response, []) };
 }
 
-function describeObject(value: string, context?: HoverContext): Partial<HoverDescription> {
+function describeObject(
+  value: string,
+  locale: Locale,
+  context?: HoverContext,
+): Partial<HoverDescription> {
   if (value === 'null')
     return {
       paragraphs: [prose('There is no handle, as when a certificate could not be stored.')],
@@ -85,6 +89,6 @@ function describeObject(value: string, context?: HoverContext): Partial<HoverDes
   if (handle === undefined) return { paragraphs: [prose('This is not a valid number.')] };
   return {
     title: hoverTitle(l10n.t(certificateFieldFacts.objectHandle.title), value, formatHex(handle)),
-    paragraphs: context ? [describeHandleHistory(handle, context)] : [],
+    ...describeHandleHistory(handle, [], locale, context),
   };
 }

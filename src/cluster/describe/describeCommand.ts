@@ -3,13 +3,13 @@ import { fieldOf, type AuditEvent, type NamedField } from '../../log/syntax/audi
 import { outcomeOf } from '../../log/event/outcome';
 import { inBold, inCode, prose, type HoverDescription } from '../../log/reference/hoverDescription';
 import type { Opcode } from '../../log/reference/opcode';
-import { opcodeByName } from '../../log/reference/opcodes';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
 import { keysPhrase } from './describeHandle';
 import { describeOpcode } from './describeName';
 import { responseOf } from './describeResponse';
-import { isUnconfirmedLogin, printedSender } from './describeUser';
-import { isServiceOpcode, senderPhrase, unknownSenderPhrase } from './describeSender';
+import { eventSenderPhrase, isUnconfirmedLogin } from './describeUser';
+import { isServiceOpcode, unknownSenderPhrase } from './describeSender';
+import { findDestroyedKind, opcodeOfEvent } from './eventOpcode';
 import { linkEvent, type HoverContext } from './hoverContext';
 
 /** An opcode in its event: who did what, or what failed. The remedy is left to the response. */
@@ -18,9 +18,10 @@ export function describeCommand(
   event: AuditEvent,
   context?: HoverContext,
 ): HoverDescription {
-  const opcode = opcodeByName(field.name);
-  const printed = printedSender(event);
-  const sender = printed === undefined ? context && senderPhrase(context) : inBold(printed);
+  const keyKind =
+    context && findDestroyedKind(context.cluster?.record, context.logNumber, context.row);
+  const opcode = opcodeOfEvent(event, keyKind);
+  const sender = eventSenderPhrase(event, context);
   const command = { opcode, event, sender, target: targetPhrase(opcode, event, context) };
   const outcome = outcomeOf(event);
   const success = outcome === 'success' ? successSentence(command) : undefined;
@@ -36,7 +37,8 @@ export function describeCommand(
       : undefined,
   ]);
   // A sentence on success already gives the meaning, and the note is about successes.
-  const general = describeOpcode(field, success ? 'note' : outcome === 'failure' ? 'none' : 'all');
+  const cited = success ? 'note' : outcome === 'failure' ? 'none' : 'all';
+  const general = describeOpcode(field, cited, opcode);
   return { ...general, paragraphs: [...general.paragraphs, story] };
 }
 

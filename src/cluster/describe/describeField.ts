@@ -26,7 +26,7 @@ import { describeCommandType, describeLogType } from './describeName';
 import { describeResponse } from './describeResponse';
 import { rebootPhrase, sequencePhrase } from './describeSequence';
 import { momentPhrase, timeWarning } from './describeTime';
-import { describeUserType, userNamePhrase, userTypePhrase } from './describeUser';
+import { describeUserType, userIdPhrase, userNamePhrase, userTypePhrase } from './describeUser';
 import { sessionPhrase } from './describeSender';
 import type { HoverContext } from './hoverContext';
 
@@ -85,12 +85,13 @@ function describeValue(
         paragraphs: [timeWarning(field), momentPhrase(field.usecs ?? field.textUsecs, locale)],
       };
     case 'number':
-      return describeNumber(field, event, context);
+      return describeNumber(field, event, locale, context);
     case 'named':
       return describeNamedValue(field, event, context);
     case 'response':
       return describeResponse(field);
     case 'text':
+      if (field.id === 'userId') return { paragraphs: [userIdPhrase(field.value, event, context)] };
       return field.id === 'userName' ? { paragraphs: [userNamePhrase(event)], reference: [] } : {};
   }
 }
@@ -98,6 +99,7 @@ function describeValue(
 function describeNumber(
   field: NumberField,
   event: AuditEvent,
+  locale: Locale,
   context?: HoverContext,
 ): Partial<HoverDescription> {
   if (field.number === undefined) return { paragraphs: [prose('This is not a valid number.')] };
@@ -112,7 +114,7 @@ function describeNumber(
     case 'privateKey':
     case 'publicKey':
     case 'key':
-      return describeKey(field, event, context);
+      return describeKey(field, event, locale, context);
     default:
       return {};
   }

@@ -10,11 +10,12 @@ import {
   prose,
   type HoverDescription,
 } from '../../log/reference/hoverDescription';
-import { opcodeByName } from '../../log/reference/opcodes';
 import { formatHex } from '../../log/text/exactNumber';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
 import { capitalised } from '../../log/text/printable';
+import type { Locale } from '../../log/time/moments';
 import { describeLabel } from './describeLabel';
+import { opcodeOfEvent } from './eventOpcode';
 import type { HoverContext } from './hoverContext';
 import { describeHandleHistory } from './handleHistory';
 
@@ -29,6 +30,7 @@ export function unknownSessionMessage(): string {
 export function describeKey(
   field: NumberField,
   event: AuditEvent,
+  locale: Locale,
   context?: HoverContext,
 ): HoverDescription {
   const { id, value, number = 0n } = field;
@@ -42,9 +44,7 @@ export function describeKey(
   const { reference, page } = citeFact(fact);
   return {
     title: hoverTitle(name, value, formatHex(number)),
-    paragraphs: [
-      joinPhrases([keyRole(field, event), context && describeHandleHistory(number, context)]),
-    ],
+    ...describeHandleHistory(number, keyRole(field, event), locale, context),
     reference: [listed?.details ?? [], ...reference],
     page,
   };
@@ -87,7 +87,7 @@ function keyRole({ id, number }: NumberField, event: AuditEvent): Phrase {
     );
   const outcome = outcomeOf(event);
   if (outcome === 'failure') return prose('The key that the failed command named.');
-  const opcode = opcodeByName(fieldOf(event, 'opcode')?.name ?? '');
+  const opcode = opcodeOfEvent(event);
   const main = handlesOf(event)[0] === number ? opcode?.key : undefined;
   const role = id === 'publicKey' ? (opcode?.publicKey ?? main) : main;
   return role !== undefined && outcome === 'success'

@@ -31,9 +31,9 @@ import { joinPhrases, type Phrase } from '../../log/text/phrase';
 export function describeOpcode(
   field: NamedField,
   wanted: 'all' | 'note' | 'none',
+  opcode = opcodeByName(field.name) ?? opcodeByStem(field.name),
 ): HoverDescription {
   const { name, code } = field;
-  const opcode = opcodeByName(name) ?? opcodeByStem(name);
   if (opcode === undefined) return describeUnknownOpcode(field);
   const isListed = opcode.name === name;
   const { reference, page } = citeFact(opcode, [

@@ -42,12 +42,17 @@ function senderOf({ record, logNumber, row }: HoverContext): CommandSender | und
   return record?.senderAt(logNumber, row);
 }
 
+/** A sender's name, marked if it is inferred; undefined if it is unknown. */
+export function senderNamePhrase({ name, sure }: CommandSender): Phrase | undefined {
+  if (name === undefined) return undefined;
+  return sure === 'recorded' ? inBold(name) : prose('{0} (inferred)', inBold(name));
+}
+
 /** The sender's name, and what it is inferred from; undefined if the sender is unknown. */
 export function senderPhrase(context: HoverContext): Phrase | undefined {
   const sender = senderOf(context);
   if (sender?.name === undefined) return undefined;
-  if (sender.sure === 'recorded') return inBold(sender.name);
-  if (sender.login === undefined) return prose('{0} (inferred)', inBold(sender.name));
+  if (sender.sure === 'recorded' || sender.login === undefined) return senderNamePhrase(sender);
   const login = linkEvent(context, l10n.t('the login'), sender.login);
   return prose('{0} (inferred from {1})', inBold(sender.name), login);
 }

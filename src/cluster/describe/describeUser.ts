@@ -15,6 +15,8 @@ import { opcodeByName } from '../../log/reference/opcodes';
 import { termName } from '../../log/reference/terms';
 import { userTypeByCode, userTypeByName, type UserType } from '../../log/reference/userTypes';
 import type { Phrase } from '../../log/text/phrase';
+import { senderPhrase } from './describeSender';
+import type { HoverContext } from './hoverContext';
 
 /** Whom the event's `User Name` means. */
 function namedUserOf(event: AuditEvent): UserNameMeaning | undefined {
@@ -22,8 +24,17 @@ function namedUserOf(event: AuditEvent): UserNameMeaning | undefined {
   return opcodeByName(fieldOf(event, 'opcode')?.name ?? '')?.users;
 }
 
-export function printedSender(event: AuditEvent): string | undefined {
-  return namedUserOf(event) === 'actor' ? fieldOf(event, 'userName')?.value : undefined;
+/** The sender that an event prints, or else the one that its context gives. */
+export function eventSenderPhrase(event: AuditEvent, context?: HoverContext): Phrase | undefined {
+  const printed = namedUserOf(event) === 'actor' ? fieldOf(event, 'userName')?.value : undefined;
+  return printed === undefined ? context && senderPhrase(context) : inBold(printed);
+}
+
+/** Whose `User id` an event prints. It may be only a placeholder. */
+export function userIdPhrase(id: string, event: AuditEvent, context?: HoverContext): Phrase {
+  const sender = isUnconfirmedLogin(event) ? undefined : eventSenderPhrase(event, context);
+  if (sender === undefined) return [];
+  return prose(/^[1-9]/.test(id) ? 'The ID of {0}.' : '{0} sent this command.', sender);
 }
 
 /** Whether `User Name` is the sender or the target of the command. */

@@ -1,89 +1,103 @@
 import * as l10n from '@vscode/l10n';
 import { OutcomeCode } from '../../log/event/outcome';
-import { prose } from '../../log/reference/hoverDescription';
-import { opcodeByName, opcodeByStem } from '../../log/reference/opcodes';
-import type { EventTable } from '../../log/table/eventTable';
+import { prose, type HoverDescription } from '../../log/reference/hoverDescription';
+import { RowKind } from '../../log/table/eventTable';
 import { joinPhrases, type Phrase } from '../../log/text/phrase';
-import { capitalised } from '../../log/text/printable';
+import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
-import { linkRow, type HoverContext } from './hoverContext';
+import { formatUtcMinute, type Locale } from '../../log/time/moments';
+import { readOtherKey } from '../record/commands';
+import { parseShareOperation } from '../record/sharing';
+import { requestedActionOf, type HandleAction } from '../subjects/handleActions';
+import { findHandleLifetime } from '../subjects/handleLifetimes';
+import { listNotableEvents, type NotableEvent } from '../subjects/notableEvents';
+import { senderNamePhrase } from './describeSender';
+import type { HoverContext } from './hoverContext';
 
-/** What can happen to a key or certificate, most notable first, by verb, command or operation. */
-const actions = new Map([
-  ['generate-key', 'created'],
-  ['CreateObject', 'created'],
-  ['import', 'imported'],
-  ['delete', 'deleted'],
-  ['DestroyObject', 'deleted'],
-  ['export', 'exported'],
-  ['share', 'shared or unshared'],
-  ['modify', 'changed'],
-  ['SetAttributeValues', 'changed'],
-  ['insert-key', 'received as a copy'],
-  ['extract-key', 'copied for another HSM'],
-  ['use-key', 'used'],
-]);
-const otherAction = 'named';
-const ranking = [...new Set(actions.values()), otherAction];
-const maxLinks = 3;
+const wording: Readonly<
+  Record<HandleAction | 'unshare' | 'shareOrUnshare', { done: string; noun: string }>
+> = {
+  create: { done: 'Created', noun: 'Creation' },
+  import: { done: 'Imported', noun: 'Import' },
+  derive: { done: 'Created by derivation', noun: 'Derivation' },
+  export: { done: 'Exported', noun: 'Export' },
+  delete: { done: 'Deleted', noun: 'Deletion' },
+  share: { done: 'Shared', noun: 'Sharing' },
+  unshare: { done: 'Unshared', noun: 'Unsharing' },
+  shareOrUnshare: { done: 'Shared or unshared', noun: 'Sharing or unsharing' },
+  modify: { done: 'Changed', noun: 'Attribute change' },
+  receive: { done: 'Received as a copy', noun: 'Receiving a copy' },
+  copy: { done: 'Copied for another HSM', noun: 'Copying for another HSM' },
+  use: { done: 'Used', noun: 'Use' },
+};
+const maxEntries = 3;
 
-interface HandleEvent {
-  readonly row: number;
-  readonly action: string;
+/**
+ * Lists the most notable other events of a key or certificate, and counts the rest.
+ * @param role the sentence that comes first
+ */
+export function describeHandleHistory(
+  handle: bigint,
+  role: Phrase,
+  locale: Locale,
+  context: HoverContext | undefined,
+): Pick<HoverDescription, 'paragraphs' | 'list'> {
+  if (context === undefined) return { paragraphs: [role] };
+  const lifetime = findHandleLifetime(handle, context, context.cluster);
+  const reuse =
+    context.log.table.kind(context.row) === RowKind.certificate
+      ? 'The log also has another certificate with this handle.'
+      : 'The log also has another key with this handle.';
+  const lead = joinPhrases([role, lifetime.isReused ? prose(reuse) : []]);
+  const items = listNotableEvents(lifetime)
+    .slice(0, maxEntries)
+    .sort((one, other) => one.index - other.index)
+    .map((event) => describeEntry(event, locale, context));
+  if (items.length === 0) return { paragraphs: [lead] };
+  const rest = lifetime.otherCount - items.length;
+  const more = prose(rest === 1 ? '1 more event' : '{0} more events', formatInteger(rest));
+  const scope = prose(lifetime.spansLogs ? 'In the loaded logs:' : 'In this log:');
+  return {
+    paragraphs: [joinPhrases([lead, scope])],
+    list: { items, footer: rest > 0 ? more : [] },
+  };
 }
 
-function actionOf(table: EventTable, row: number): string {
-  if (table.outcome(row) !== OutcomeCode.success) return otherAction;
-  const name = table.opcode(row) ?? '';
-  const { verb = '', command = name } = opcodeByName(name) ?? opcodeByStem(name) ?? {};
-  return actions.get(verb) ?? actions.get(command) ?? otherAction;
-}
-
-/** Links to the most notable other events with a handle, and counts the rest. */
-export function describeHandleHistory(handle: bigint, context: HoverContext): Phrase {
-  const { table, lookups } = context.log;
-  const all = Array.from(lookups.onKey(handle), (row) => ({ row, action: actionOf(table, row) }));
-  const others = eventsOfSameKey(table, all, context.row).filter(({ row }) => row !== context.row);
-  const firstRows = new Map<string, number>();
-  for (const { row, action } of others) if (!firstRows.has(action)) firstRows.set(action, row);
-  const links = ranking
-    .flatMap((action) => firstRows.get(action) ?? [])
-    .slice(0, maxLinks)
-    .sort((one, other) => table.timeUsecs(one) - table.timeUsecs(other))
-    .map((row, at) => {
-      const action = l10n.t(actionOf(table, row));
-      return linkRow(context, at === 0 ? capitalised(action) : action, row);
-    });
-  const rest = others.length - links.length;
-  const more = prose(
-    rest === 1 ? '1 more event in this log' : '{0} more events in this log',
-    formatInteger(rest),
-  );
-  return joinPhrases([
-    others.length + 1 < all.length ? prose('The log also has another key with this handle.') : [],
-    joinPhrases([...links, rest === 0 ? [] : more], ' · '),
+/** `Created on 2 March 2026, 09:14 UTC, by signing_app (inferred)` */
+function describeEntry(event: NotableEvent, locale: Locale, context: HoverContext): Phrase {
+  const { log, logNumber, row, facts } = event;
+  const link = context.locate(logNumber, row);
+  const time = log.table.timeUsecs(row);
+  const utc = formatUtcMinute(time, locale);
+  const when = utc === undefined ? link?.text : l10n.t('on {0}', context.formatTime?.(time) ?? utc);
+  const sender = facts.isCertificate ? undefined : context.record?.senderAt(logNumber, row);
+  const name = sender && senderNamePhrase(sender);
+  const happened = joinPhrases([
+    [{ ...link, text: describeAction(event) }],
+    prose('{0}', when ?? ''),
   ]);
+  const by = name && prose(facts.ended === OutcomeCode.success ? 'by {0}' : 'sent by {0}', name);
+  return joinPhrases([happened, by, link ? [] : prose('outside this view')], ', ');
 }
 
-/** Drops the events of other keys with the handle. A creation begins a new key if one was created or deleted before. */
-function eventsOfSameKey(
-  table: EventTable,
-  events: readonly HandleEvent[],
-  own: number,
-): readonly HandleEvent[] {
-  const ownTime = table.timeUsecs(own);
-  const creations: number[] = [];
-  let first = Infinity;
-  for (const { row, action } of events) {
-    const isCreation = action === 'created' || action === 'imported';
-    if (isCreation) creations.push(table.timeUsecs(row));
-    if (isCreation || action === 'deleted') first = Math.min(first, table.timeUsecs(row));
-  }
-  let [from, to] = [-Infinity, Infinity];
-  for (const time of creations.filter((one) => one > first)) {
-    if (time <= ownTime) from = Math.max(from, time);
-    else to = Math.min(to, time);
-  }
-  // An event without a time stays.
-  return events.filter(({ row }) => !(table.timeUsecs(row) < from || table.timeUsecs(row) >= to));
+function describeAction({ log: { table }, row, facts, reason }: NotableEvent): string {
+  const requested = requestedActionOf(facts);
+  const action =
+    requested === 'share'
+      ? (parseShareOperation(table.detail(row, 'operation')) ?? 'shareOrUnshare')
+      : requested;
+  const noun = action
+    ? l10n.t(wording[action].noun)
+    : printable(facts.opcode ?? l10n.t('A command'), 64);
+  if (facts.ended === OutcomeCode.failure) return l10n.t('{0} failed', noun);
+  if (facts.ended !== OutcomeCode.success) return l10n.t('{0} requested', noun);
+  if (action === undefined) return l10n.t('{0} succeeded', noun);
+  const done = l10n.t(wording[action].done);
+  // The record takes a copy for the creation if that is lost in a gap.
+  if (reason === 'creation' && (action === 'receive' || action === 'copy'))
+    return l10n.t('Created (inferred from its copy)');
+  if (reason === 'creation' || reason === 'deletion') return done;
+  if (action === 'derive') return l10n.t('Used to derive a key');
+  if (readOtherKey(table, row) !== undefined) return l10n.t('{0} of this or another key', noun);
+  return action === 'delete' ? l10n.t('Deletion logged again') : done;
 }

@@ -4,14 +4,11 @@ import type { Phrase, PhrasePart } from '../../log/text/phrase';
 import type { ClusterNames } from '../record/names/clusterNames';
 import type { CommandSender } from '../record/senders';
 import { logOf, toEventRef, rowOf, type EventRef } from '../record/recordLog';
+import type { ReplayedLogs, ViewedEvent } from '../subjects/handleLifetimes';
 import { getSingleLogRecord } from '../subjects/singleLogRecord';
 
 /** What a view knows around an event, and how it links to other events. */
-export interface HoverContext {
-  readonly log: AuditLog;
-  readonly row: number;
-  /** The number of `log` among the logs of the view. */
-  readonly logNumber: number;
+export interface HoverContext extends ViewedEvent {
   /** Undefined until the logs are replayed. */
   readonly record:
     | {
@@ -19,6 +16,10 @@ export interface HoverContext {
         originalOf(log: number, row: number): EventRef | undefined;
       }
     | undefined;
+  /** For the history of keys. Undefined until the logs are replayed, and if they are of several clusters. */
+  readonly cluster: ReplayedLogs | undefined;
+  /** Formats Unix µs in the view's time zone. The default is UTC, as in the log. */
+  readonly formatTime?: (usecs: number) => string;
   readonly names: ClusterNames | undefined;
   /** A link whose text says where an event is: `on line 12`. Undefined if the view lacks the event. */
   readonly locate: (log: number, row: number) => PhrasePart | undefined;
@@ -30,7 +31,8 @@ export function createRawLogContext(
   names?: ClusterNames,
 ): HoverContext {
   const locate = (_log: number, other: number): PhrasePart => lineLink(log.table.line(other));
-  return { log, row, logNumber: 0, record: getSingleLogRecord(log), names, locate };
+  const record = getSingleLogRecord(log);
+  return { log, row, logNumber: 0, record, cluster: { record, logs: [{ log }] }, names, locate };
 }
 
 /** @param line zero-based */

@@ -6,17 +6,24 @@ import type {
   ResponseField,
 } from '../../log/syntax/auditEvent';
 import { responseOutcome } from '../../log/event/outcome';
+import type { Opcode } from '../../log/reference/opcode';
 import { classifyUnknownOpcode, opcodeByName } from '../../log/reference/opcodes';
 import { termName } from '../../log/reference/terms';
 import { responseOf } from './describeResponse';
 import { userTypeOf } from './describeUser';
 
-/** A hint after a field's value: what an opcode does, why a command failed, which role a user type is. A hint that only repeats the value is left out. */
-export function describeFieldBriefly(field: AuditField | CertificateField): string | undefined {
+/**
+ * A hint after a field's value: what an opcode does, why a command failed, which role a user type is. A hint that only repeats the value is left out.
+ * @param opcode as `opcodeOfEvent` words it
+ */
+export function describeFieldBriefly(
+  field: AuditField | CertificateField,
+  opcode?: Opcode,
+): string | undefined {
   if (!('form' in field)) return undefined;
   switch (field.id) {
     case 'opcode':
-      return unlessRepeated(opcodeHint(field as NamedField), field as NamedField);
+      return unlessRepeated(opcodeHint(field as NamedField, opcode), field as NamedField);
     case 'response':
       return failureHint(field as ResponseField);
     case 'userType':
@@ -32,18 +39,18 @@ const impliedWords = ['user', 'hsm', 'or'];
 
 /** What hints say for the parts of a name that they do not just spell out. */
 const synonyms: ReadonlyMap<string, string> = new Map([
-  ['pswd', 'password'],
   ['begin', 'start'],
-  ['init', 'start'],
-  ['done', 'end'],
   ['get', 'read'],
   ['info', 'read'],
-  ['nodeid', 'id'],
 ]);
 
-/** Compares stems, so that `ENC` matches "encryption", and `AUTHORIZE` "authorisation". */
+/** A name with one of these parts always gets its hint. */
+const abbreviations = new Set(['cert', 'enc', 'gen', 'init', 'nodeid', 'pswd']);
+
+/** Compares stems, so that `AUTHORIZE` matches "authorisation". */
 function unlessRepeated(hint: string, { name }: NamedField): string | undefined {
   const parts = name.toLowerCase().split('_');
+  if (parts.some((part) => abbreviations.has(part))) return hint;
   const known = [...impliedWords, ...parts.flatMap((part) => synonyms.get(part) ?? [])];
   const stems = parts.filter(({ length }) => length > 2).map((part) => part.slice(0, 4));
   const isInName = (word: string): boolean =>
@@ -56,8 +63,8 @@ function unlessRepeated(hint: string, { name }: NamedField): string | undefined 
     : hint;
 }
 
-function opcodeHint({ name }: NamedField): string {
-  const known = opcodeByName(name);
+function opcodeHint({ name }: NamedField, ofEvent: Opcode | undefined): string {
+  const known = ofEvent?.name === name ? ofEvent : opcodeByName(name);
   if (known !== undefined) return l10n.t(known.short);
   const guess = classifyUnknownOpcode(name);
   if (guess === undefined) return l10n.t('unknown opcode');

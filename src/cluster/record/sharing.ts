@@ -12,12 +12,15 @@ export interface Sharing {
 
 export function readSharing(record: ClusterRecord, event: EventRef): Sharing {
   const [table, row] = [record.tableOf(event), rowOf(event)];
-  const verb = table.detail(row, 'operation') ?? '';
   const ids = table.detail(row, 'userIds')?.match(/\w+/g) ?? [];
   return {
-    operation: /^shar/i.test(verb) ? 'share' : /^un.?shar/i.test(verb) ? 'unshare' : undefined,
+    operation: parseShareOperation(table.detail(row, 'operation')),
     users: ids.map((id) => ({ id, name: record.userWithId(id, event) })),
   };
+}
+
+export function parseShareOperation(text = ''): Sharing['operation'] {
+  return /^shar/i.test(text) ? 'share' : /^un.?shar/i.test(text) ? 'unshare' : undefined;
 }
 
 export function formatUnnamedUser(id: string): string {

@@ -181,20 +181,20 @@ export const fieldFacts: Readonly<Record<FieldId, FieldFact>> = freezeById<Field
   operation: {
     name: 'Operation',
     title: 'Operation',
-    meaning: 'Probably whether the key was shared or unshared.',
+    meaning: 'Probably whether the command gives access to the key, or takes it away.',
     provenance: `${loaderOnly} No public sample shows its values.`,
     ...fromLoader,
   },
   numberOfUsers: {
     name: 'Number of Users',
     title: 'Number of users',
-    meaning: 'Probably how many users the key was shared or unshared with.',
+    meaning: 'Probably the number of users whose access to the key this command changes.',
     ...onlyInLoader,
   },
   userIds: {
     name: 'UserIDs',
     title: 'User IDs',
-    meaning: 'Probably the users that the key was shared or unshared with.',
+    meaning: 'Probably the users whose access to the key this command changes.',
     ...onlyInLoader,
   },
   unknown: {

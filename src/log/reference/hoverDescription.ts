@@ -12,6 +12,8 @@ export interface HoverDescription {
   readonly title: Phrase;
   /** What happened in this event, and what to do about a failure. */
   readonly paragraphs: readonly Phrase[];
+  /** Related events, after the paragraphs. */
+  readonly list?: { readonly items: readonly Phrase[]; readonly footer: Phrase };
   /** Below a rule: what holds for every event with this value. */
   readonly reference: readonly Phrase[];
   /** Ends the last line of the reference. */

@@ -86,6 +86,7 @@ export const keyOpcodes: readonly Opcode[] = freezeRows<Opcode>([
     verb: 'delete',
     short: 'Delete session key',
     done: 'Deleted key {0}',
+    failed: 'Delete key failed',
     meaning: 'Deletes a session key.',
     key: 'the deleted key',
     note: 'Older logs use this opcode for persistent keys too.',

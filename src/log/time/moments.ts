@@ -17,6 +17,7 @@ import {
  */
 export class Locale {
   private localFormat: Intl.DateTimeFormat | undefined;
+  private utcDateFormat: Intl.DateTimeFormat | undefined;
   private relativeFormat: Intl.RelativeTimeFormat | undefined;
 
   /**
@@ -43,6 +44,14 @@ export class Locale {
       ...(this.timeZone === undefined ? {} : { timeZone: this.timeZone }),
     });
     return this.localFormat;
+  }
+
+  get utcDate(): Intl.DateTimeFormat {
+    this.utcDateFormat ??= new Intl.DateTimeFormat(this.languageTag, {
+      dateStyle: 'long',
+      timeZone: 'UTC',
+    });
+    return this.utcDateFormat;
   }
 
   get relative(): Intl.RelativeTimeFormat {
@@ -95,6 +104,13 @@ export function isoMicroseconds(timeUsecs: bigint | number | undefined): string 
 /** Formats Unix µs in the user's time zone: `Dec 19, 2017, 13:01:17.140 PST`. */
 export function localTime(usecs: bigint, locale: Locale): string | undefined {
   return inRange(usecs) ? locale.local.format(new Date(bigUsecsToMs(usecs))) : undefined;
+}
+
+/** Formats Unix µs as `2 March 2026, 09:14 UTC`; undefined for NaN, or outside the range of `Date`. */
+export function formatUtcMinute(usecs: number, locale: Locale): string | undefined {
+  if (!inRange(usecs)) return undefined;
+  const date = new Date(usecsToMs(usecs));
+  return `${locale.utcDate.format(date)}, ${date.toISOString().slice(-13, -8)} UTC`;
 }
 
 const units: readonly (readonly [unit: Intl.RelativeTimeFormatUnit, seconds: number])[] = [

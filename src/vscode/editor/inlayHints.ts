@@ -4,6 +4,7 @@ import type { AuditLog } from '../../log/table/auditLog';
 import { printedSenderName } from '../../log/table/sender';
 import { rowOf } from '../../cluster/record/recordLog';
 import { printable } from '../../log/text/printable';
+import { findDestroyedKind, opcodeOfEvent } from '../../cluster/describe/eventOpcode';
 import { describeFieldBriefly } from '../../cluster/describe/shortMeaning';
 import { formatDuration } from '../../log/time/moments';
 import { eventRange } from './eventRange';
@@ -61,13 +62,16 @@ function* eventHints(
   uri: vscode.Uri,
   names: ClusterNames | undefined,
 ): Generator<vscode.InlayHint> {
-  for (const field of log.event(row).fields) {
+  const event = log.event(row);
+  const keyKind = findDestroyedKind(getSingleLogRecord(log), 0, row);
+  const opcode = event.kind === 'audit' ? opcodeOfEvent(event, keyKind) : undefined;
+  for (const field of event.fields) {
     const { line, column, length } = field.valueSpan;
     const handle = keyHandleOfField(field);
     const label = handle === undefined ? undefined : names?.label(handle, log.table.timeUsecs(row));
     const parts = [
       textPart(field.id === 'time' ? formatElapsed(log, row) : undefined),
-      textPart(describeFieldBriefly(field)),
+      textPart(describeFieldBriefly(field, opcode)),
       textPart(label === undefined ? undefined : formatKeyLabel(label)),
       field.id === 'opcode' ? senderHint(log, row, uri) : undefined,
     ].filter((part) => part !== undefined);

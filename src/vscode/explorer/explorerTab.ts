@@ -393,11 +393,11 @@ export class ExplorerTab implements vscode.Disposable {
     }
   }
 
-  /** Follows a link of the page. An incident belongs to the cluster, so its link leaves a stream's tab as it is. */
+  /** Follows a link of the page. One to an incident or to another HSM leaves a stream's tab as it is. */
   private async follow(link: FollowedLink, event: string | undefined): Promise<void> {
     const { to: search, toView: view = 'events' } = link;
     const { model } = this;
-    if (leavesScope(model.parse(search), model.facts)) {
+    if (leavesScope(model.parse(search), model.facts, event)) {
       await this.editor.showCluster({ search, event, view, focus: 'focusTable' });
       return;
     }

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { hostSlicing, inSlices } from '../../log/collections/slices';
 import type { LogEvent } from '../../log/syntax/auditEvent';
 import type { DecodedColumn } from '../../log/export/decodedColumns';
 import { describeSenderColumn } from '../../cluster/describe/describeSender';
@@ -18,18 +19,29 @@ export class DecodedHover implements vscode.HoverProvider {
     private readonly locale: Locale,
   ) {}
 
-  provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
+  async provideHover(
+    document: vscode.TextDocument,
+    position: vscode.Position,
+  ): Promise<vscode.Hover | undefined> {
     const view = this.lookup(document.uri);
     const viewEvent = view?.eventAt(position.line);
     const log = viewEvent && view?.logs[viewEvent.log]?.log;
     if (view === undefined || viewEvent === undefined || log === undefined) return undefined;
     const cell = cellAt(view.columns, document, position);
     if (cell === undefined) return undefined;
+    // The view itself replays only senders.
+    const { set } = view.parts;
+    const needsKeys =
+      cell.column === 'subject' &&
+      log.table.hasKey(viewEvent.row, Boolean) &&
+      set.refusal === undefined;
+    const record = needsKeys ? await inSlices(set.replay(), hostSlicing) : undefined;
     const context: HoverContext = {
       log,
       row: viewEvent.row,
       logNumber: viewEvent.log,
-      record: view.parts.records,
+      record: record ?? view.parts.records,
+      cluster: record && { record, logs: view.logs },
       names: view.parts.names,
       locate: (number, row) => {
         const line = exactLine(view, { log: number, row });

@@ -21,7 +21,7 @@ const goToCommand = 'editor.action.goToLocations';
 
 /** @param document contains the events that the description links to */
 export function renderHover(
-  { title, paragraphs, reference, page }: HoverDescription,
+  { title, paragraphs, list, reference, page }: HoverDescription,
   document?: vscode.Uri,
 ): vscode.MarkdownString {
   const render = (phrases: readonly Phrase[]): string =>
@@ -32,9 +32,13 @@ export function renderHover(
   // The address is trusted: it is from the reference tables.
   const link =
     page && `[${escapeHoverText(page.title)}](${page.url} "${escapeHoverText(page.tooltip)}")`;
-  const sections = [render([title, ...paragraphs]), `${render(reference)} ${link ?? ''}`.trim()];
+  const { items = [], footer = [] } = list ?? {};
+  const bullets = items.map((item) => `- ${render([item])}`).join('\n');
+  const body = [render([title, ...paragraphs]), bullets, render([footer])].filter(Boolean);
+  const sections = [body.join('\n\n'), `${render(reference)} ${link ?? ''}`.trim()];
   const markdown = new vscode.MarkdownString(sections.filter(Boolean).join('\n\n---\n\n'));
-  if (document?.scheme !== 'file' && paragraphs.flat().some(({ line }) => line !== undefined))
+  const hasLinks = [...paragraphs, ...items].flat().some(({ line }) => line !== undefined);
+  if (document?.scheme !== 'file' && hasLinks)
     markdown.isTrusted = { enabledCommands: [goToCommand] };
   return markdown;
 }

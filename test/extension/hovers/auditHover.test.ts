@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { CertificateEvent, FieldId } from '../../../src/log/syntax/auditEvent';
 import { fieldFacts } from '../../../src/log/reference/fields';
+import { scriptedLogs } from '../../fixtures/cluster/scriptedLog';
 import { auditLog, auditText, loginOf, newerText, someTimeUsecs } from '../auditTexts';
 import { hoverAt, hoverOn } from './hovers';
 import { waitForLanguageFeatures, closeEditors, writeAndOpen } from '../openDocuments';
@@ -127,9 +128,9 @@ const inNewer: Readonly<Partial<Record<FieldId, Expectation>>> = {
   ],
   targetUserId: ['Target User id : 9', /^Target user ID · 9/, /Probably .* target/],
   mfaEnabled: ['Mfa enabled : No', /^MFA enabled · No/, /multi-factor/],
-  operation: ['Operation : SHARE (1)', /^Operation · SHARE/, /shared or unshared/],
-  numberOfUsers: ['Number of Users : 2', /^Number of users · 2/, /how many users/],
-  userIds: ['UserIDs : 3,4', /^User IDs · 3,4/, /shared or unshared/],
+  operation: ['Operation : SHARE (1)', /^Operation · SHARE/, /gives access/],
+  numberOfUsers: ['Number of Users : 2', /^Number of users · 2/, /number of users whose/],
+  userIds: ['UserIDs : 3,4', /^User IDs · 3,4/, /whose access/],
   publicKey: ['Public Key Handle : 2490397', /^Public key handle/, /0x26001d/],
   privateKey: ['Priv/Secret Key Handle : 2490398', /^Key handle/, /The new private key/],
 };
@@ -253,8 +254,21 @@ describe('the hover in an audit log', () => {
   it('lists the other events on a key', async () => {
     const document = await writeAndOpen('hover/key.hsmaudit', classic);
     const { visibleText } = await hoverOn(document, 'Priv/Secret Key Handle : 262152');
-    const line = classic.slice(0, classic.indexOf('Sequence No : 0x6')).split('\n').length - 1;
-    assert.match(visibleText, new RegExp(`Deleted on line ${line}\\b`));
+    assert.match(
+      visibleText,
+      /Deleted on March 12, 2026, \d\d:\d\d UTC, by payments_app \(inferred\)/,
+    );
+  });
+
+  it('names a sender before a gap, in a file that is named after its HSM', async () => {
+    const { name, log } = scriptedLogs(
+      '0 a 1.1 LOGIN bob',
+      '1 a 1.1 WRAP_KEY 7',
+      '2 a 1.1 -',
+      '3 a 1.1 LOGIN eve',
+    )[0]!;
+    const document = await writeAndOpen(`hover/${name}.hsmaudit`, log.text);
+    assert.match((await hoverOn(document, 'Opcode : CN_WRAP_KEY')).visibleText, /bob \(inferred/);
   });
 
   it('keeps a key handle of 64 bits exact', async () => {

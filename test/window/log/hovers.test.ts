@@ -1,8 +1,10 @@
 import * as assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { scriptedTexts } from '../../fixtures/cluster/scriptedLog';
 import { guideEvents, guideLog } from '../../fixtures/guideEvents';
 import { themeSetting, type Theme } from '../../host/themeSetting';
+import { until } from '../../host/until';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
@@ -18,17 +20,27 @@ const expected = {
   CN_MGMT_CMD: /^Management command · CN_MGMT_CMD \(0x0\)[^]*Other types: CN_CERT_AUTH_CMD/,
   RET_USER_LOGIN_FAILURE: /^Wrong password · RET_USER_LOGIN_FAILURE \(163\)[^]*What to do: /,
 };
-/** The lines of events in the file, and of the handle in a key's copy. */
-const lines = { refusal: 83, created: 193, handle: 212, copiedIn: 226, exported: 248 };
+/** The lines of events in the file, and of the handle in a key's copy and creation. */
+const lines = {
+  refusal: 83,
+  created: 193,
+  handle: 212,
+  newHandle: 201,
+  copiedOut: 204,
+  exported: 248,
+};
+
+function toEntries(messages: readonly string[]) {
+  return messages
+    .map((message) => ({ message, timestamp: Number(/usecs:(\d{13})/.exec(message)?.[1]) }))
+    .sort((one, other) => one.timestamp - other.timestamp);
+}
 
 describe('the hovers of the events that AWS documents', () => {
   let endpoint: Endpoint;
   beforeEach(async () => {
     endpoint = await startEndpoint();
-    const entries = guideEvents('tab')
-      .map((message) => ({ message, timestamp: Number(/usecs:(\d{13})/.exec(message)?.[1]) }))
-      .sort((one, other) => one.timestamp - other.timestamp);
-    endpoint.store.seed(`/aws/cloudhsm/${cluster}`, stream, entries);
+    endpoint.store.seed(`/aws/cloudhsm/${cluster}`, stream, toEntries(guideEvents('tab')));
   });
   afterEach(() => endpoint.stop());
 
@@ -106,16 +118,56 @@ describe('the hovers of the events that AWS documents', () => {
   it('link to each event on a key, in a file and in pasted text', async () => {
     for (const open of [() => window().openFile('audit.log'), paste]) {
       await open();
-      for (const line of [lines.created, lines.copiedIn]) {
-        await hoverFrom(lines.handle, '262152');
+      for (const [hasText, line, from] of [
+        ['Created', lines.created, lines.handle],
+        ['Copied for another HSM', lines.copiedOut, lines.newHandle],
+      ] as const) {
+        await hoverFrom(from, '262152');
         await takePicture(window(), `hovers-key-${open === paste ? 'pasted' : 'file'}`);
-        await window()
-          .page.locator('.monaco-hover a', { hasText: `line ${line}` })
-          .click();
+        await window().page.locator('.monaco-hover a', { hasText }).click();
         await status(`Ln ${line},`).waitFor();
       }
     }
     await window().runCommand('View: Revert and Close Editor');
+  });
+
+  it('tell a key’s history on every HSM, and link from a stream to another HSM’s event', async () => {
+    const texts = scriptedTexts([
+      '0 a 1.1 LOGIN billing',
+      '0.1 b 1.1 LOGIN billing',
+      '60 a 1.1 GENERATE_KEY 4242',
+      '61 a 1.1 EXTRACT_MASKED_OBJECT_USER 4242',
+      '61.1 b 1.1 INSERT_MASKED_OBJECT_USER 4242',
+      '600 b 1.1 WRAP_KEY 4242 !198',
+      '900 b 1.1 WRAP_KEY 4242',
+      '1200 a 1.1 DESTROY_OBJECT 4242',
+    ]);
+    for (const [hsm, text] of texts)
+      endpoint.store.seed(
+        '/aws/cloudhsm/cluster-twohsms2345',
+        hsm,
+        toEntries(text.trim().split('\n\n')),
+      );
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('prod');
+    await window().expandTreeRow('cluster-twohsms2345');
+    await explorer.open('hsm-aaaaaaaaaaa');
+    await explorer.row('Deleted key').locator('.time').click();
+    const link = card().getByRole('button', { name: 'Exported' });
+    await until('the hover has the events of the other HSM', async () => {
+      await window().page.mouse.move(1, 1);
+      await card().waitFor({ state: 'hidden' });
+      await explorer.page.locator('.details pre').getByText('4242', { exact: true }).hover();
+      return (await card().innerText()).includes('Exported');
+    });
+    await takePicture(window(), 'hovers-key-stream');
+    assert.match(
+      await card().innerText(),
+      /Exported\s+on .*2026, \d\d:\d\d .*, by billing \(inferred\)/,
+    );
+    await link.click();
+    await window().waitForEditor('cluster-twohsms2345');
+    await explorer.waitForSelection('Exported key');
   });
 
   it('can be opened by keyboard in the explorer, and link to the login', async () => {

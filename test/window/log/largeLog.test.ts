@@ -75,7 +75,7 @@ describe('a log too large for VS Code to pass to extensions', () => {
       .click();
     await explorer.page.getByRole('heading', { name: /^Exported/ }).waitFor();
     await takePicture(window(), 'explorer-large-key');
-    await explorer.page.getByRole('button', { name: /^the login at/ }).click();
+    await explorer.page.getByRole('button', { name: /^the login (at|on) / }).click();
     await explorer.waitForSelection(/archive_app.*Logged in/);
     await window().page.keyboard.press('Escape');
     await explorer.waitForSelection('Exported');

@@ -1,7 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { describeResponse } from '../../../cluster/describe/describeResponse';
+import { findDestroyedKind, opcodeOfEvent } from '../../../cluster/describe/eventOpcode';
+import type { KeyEntry } from '../../../cluster/record/tables/keys';
 import { advicePhrases, prose } from '../../../log/reference/hoverDescription';
-import { opcodeByName, opcodeByStem } from '../../../log/reference/opcodes';
+import { opcodeByStem } from '../../../log/reference/opcodes';
 import { fillSentence } from '../../../log/text/phrase';
 import {
   fieldOf,
@@ -59,7 +61,10 @@ export function buildEventDetails(
   const event = log.eventAlone(row);
   const time = folds.events.usecsAt(position);
   const cause = verdict === undefined ? [] : explainOldPassword(kind, time, verdict);
-  const explanation = outcomeOf(event) === 'failure' ? adviceOf(event) : meaningOf(event);
+  const explanation =
+    outcomeOf(event) === 'failure'
+      ? adviceOf(event)
+      : meaningOf(event, findDestroyedKind(record, logIndex, row));
   const paragraphs: RichText[] = [
     ...(locked.has(position) ? [[{ text: lockedSentence() }]] : []),
     ...cause,
@@ -100,9 +105,10 @@ function lockedSentence(): string {
 }
 
 /** What the operation does. Its notes and its source are in the hover of the raw text. */
-function meaningOf(event: LogEvent): readonly RichText[] {
+function meaningOf(event: LogEvent, keyKind: KeyEntry['kind']): readonly RichText[] {
   const name = (event.kind === 'audit' ? fieldOf(event, 'opcode')?.name : event.opCode) ?? '';
-  const fact = opcodeByName(name) ?? opcodeByStem(name) ?? certificateOperationByName(name);
+  const opcode = event.kind === 'audit' ? opcodeOfEvent(event, keyKind) : undefined;
+  const fact = opcode ?? opcodeByStem(name) ?? certificateOperationByName(name);
   return [prose(fact?.meaning ?? 'The meaning of this event is not known.')];
 }
 
@@ -165,8 +171,9 @@ function explainSender(
   const [table, login] = [record.tableOf(sender.login), rowOf(sender.login)];
   const time = table.timeUsecs(login);
   const sequence = formatTerm('seq', formatHex(table.exactSequence(login) ?? 0));
+  const when = format.seenFrom(time, record.logs[logIndex]?.table.timeUsecs(row) ?? NaN);
   const link = {
-    text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login at {0}', format.time(time)),
+    text: Number.isNaN(time) ? l10n.t('the login') : l10n.t('the login {0}', when),
     search: [formatTerm('user', sender.name), sequence, ...timeTerms(time, time)].join(' '),
   };
   return fillSentence(sentence, who, link);

@@ -7,11 +7,12 @@ import type { HoverDescription } from '../../../log/reference/hoverDescription';
 import type { PhrasePart } from '../../../log/text/phrase';
 import { Locale } from '../../../log/time/moments';
 import { eventIdOfRow, findEventById } from '../columns/eventIds';
+import { spanSeveralClusters } from '../exploredLog';
 import type { ExplorerFacts } from '../explorerFacts';
 import { searchAround } from '../surroundings';
 
 /**
- * The hover of a field in an event's raw text. It is made on demand, as it may index the whole log.
+ * The hover of a field in an event's raw text. It is made on demand, as it may index all the logs.
  * @param language a BCP 47 tag
  */
 export function describeRawField(
@@ -30,21 +31,21 @@ export function describeRawField(
   const locate = (number: number, other: number): PhrasePart => {
     const { table } = logs[number] ?? log;
     const time = table.timeUsecs(other);
-    const isSameDay = format.date(time) === format.date(log.table.timeUsecs(row));
-    const when = isSameDay
-      ? l10n.t('at {0}', format.time(time))
-      : l10n.t('on {0}', format.date(time));
+    const when = format.seenFrom(time, log.table.timeUsecs(row));
     return {
       text: Number.isNaN(time) ? l10n.t('without a time') : when,
       search: searchAround(time),
       event: eventIdOfRow(table, other),
     };
   };
+  const cluster = record && !spanSeveralClusters(logs) ? { record, logs } : undefined;
+  const formatTime = (usecs: number): string => format.full(usecs, 'minutes');
+  const context = { log, row, logNumber, record, cluster, names, locate, formatTime };
   const locale = new Locale(format.nowMs, language, format.zone);
   const event = trimRawEvent(indexed, text);
   const field = event?.fields[fieldNumber];
   if (event !== undefined && field !== undefined)
-    return describeField(field, event, locale, { log, row, logNumber, record, names, locate });
+    return describeField(field, event, locale, context);
   // The index may have joined pieces of several events, so only the field's own piece is read.
   const offset = indexed.fields[fieldNumber]?.valueSpan.offset;
   const found = offset === undefined ? undefined : findFieldAt(text, offset);

@@ -41,6 +41,39 @@ export class KeyEntries extends RowViews<KeyEntry> {
     return keys[from + Math.max(0, index)] ?? 0;
   }
 
+  /**
+   * Like `indexAt`, for the events of one handle in time order. Session keys are local to an HSM, so
+   * an HSM keeps its key when another HSM gives out the same handle.
+   * @param found receives the index of each event's key
+   */
+  assign(
+    handle: ExactNumber,
+    timesUsecs: Float64Array,
+    found: Int32Array,
+    hsmOf: (event: number) => string | undefined,
+  ): void {
+    const { columns } = this;
+    const { keys, from, count } = this.rangeOf(handle);
+    found.fill(count === 0 ? none : (keys[from] ?? 0));
+    if (count < 2) return;
+    const lastOnHsm = new Map<string | undefined, number>();
+    let next = from + 1;
+    for (let event = 0; event < found.length; event++) {
+      const time = timesUsecs[event] ?? 0;
+      while (next < from + count && columns.since.at(keys[next] ?? 0) <= time) next++;
+      let key = keys[next - 1] ?? 0;
+      if (columns.hsms.length > 1) {
+        const hsm = hsmOf(event);
+        const last = lastOnHsm.get(hsm) ?? key;
+        const mayBeDisplaced = columns.is(last, KeyIs.replaced) && !columns.is(key, KeyIs.token);
+        if (mayBeDisplaced && !columns.marksOf(key).some((mark) => mark.hsm.name === hsm))
+          key = last;
+        lastOnHsm.set(hsm, key);
+      }
+      found[event] = key;
+    }
+  }
+
   /** The keys that may exist at a time, Unix µs. Excludes those created later or permanently deleted. */
   candidatesAt(timeUsecs: number): RowViews<KeyEntry> {
     const { columns } = this;

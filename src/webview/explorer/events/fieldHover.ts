@@ -51,7 +51,7 @@ export class FieldHover {
       paragraphs
         .filter(({ length }) => length > 0)
         .map((content) => element('p', {}, ...renderParagraph(content, this.host)));
-    const { title, paragraphs, page } = hover;
+    const { title, paragraphs, list, page } = hover;
     const reference: RichText[] = hover.reference.filter(({ length }) => length > 0);
     if (page !== undefined)
       reference.push([
@@ -60,7 +60,15 @@ export class FieldHover {
         { text: page.title, citation: page },
       ]);
     const rule = reference.length > 0 ? [element('hr')] : [];
-    this.card.replaceChildren(...render([title, ...paragraphs]), ...rule, ...render(reference));
+    const items =
+      list?.items.map((item) => element('li', {}, ...renderParagraph(item, this.host))) ?? [];
+    const related = list ? [element('ul', {}, ...items), ...render([list.footer])] : [];
+    this.card.replaceChildren(
+      ...render([title, ...paragraphs]),
+      ...related,
+      ...rule,
+      ...render(reference),
+    );
     this.card.hidden = false;
     this.position();
   }

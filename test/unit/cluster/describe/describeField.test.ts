@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { FieldId } from '../../../../src/log/syntax/auditEvent';
 import { AuditLog } from '../../../../src/log/table/auditLog';
+import { scriptedLogs } from '../../../fixtures/cluster/scriptedLog';
 import { fieldHovers, phraseText } from '../../../fixtures/hoverText';
 
 function hoverOf(text: string, id: FieldId, row = 0): string {
@@ -128,39 +129,48 @@ describe('the hover of a field', () => {
       );
   });
 
-  it('links to a key’s most notable events, and counts the others', () => {
-    const [use, wrap] = ['CN_NIST_AES_WRAP', 'CN_WRAP_KEY'];
-    const text = keyLog('CN_GENERATE_KEY', use, use, wrap, wrap, 'CN_TOMBSTONE_OBJECT');
+  it('says whether a key was shared or unshared, if the event does', () => {
+    const hoversFor = (line: string): string =>
+      fieldHovers(AuditLog.of(`${keyLog('CN_SHARE_OBJECT')}${line}UserIDs : 4`), 0)
+        .map(({ text }) => text)
+        .join('\n');
+    assert.match(hoversFor(''), /Shared or unshared key `7`/);
     assert.match(
-      hoverOf(text, 'privateKey', 1),
-      /Created on line 1\].*exported on line 16\].*deleted on line 26\].* · 2 more events in this log\n/,
+      hoversFor('Operation : unshare (0)\n'),
+      /Stopped sharing key `7`[^]*The unshared key/,
     );
+    assert.doesNotMatch(hoversFor('Operation : share (1)\n'), /shared? or unshare/i);
   });
 
-  it('leaves out the events of another key with the same handle', () => {
-    const text = keyLog('CN_WRAP_KEY', 'CN_DESTROY_OBJECT', 'CN_GENERATE_KEY', 'CN_WRAP_KEY');
-    assert.match(
-      hoverOf(text, 'privateKey', 0),
-      /another key with this handle\. \[Deleted on line 6\]\(#6\)\n/,
-    );
-    assert.match(
-      hoverOf(text, 'privateKey', 3),
-      /another key with this handle\. \[Created on line 11\]\(#11\)\n/,
-    );
+  it('calls a destroyed key a session key only if the log shows that', () => {
+    const titleAfter = (...opcodes: string[]) => {
+      const lines = [...opcodes, 'DESTROY_OBJECT'].map((name, at) => `${at} a 1.1 ${name} 7`);
+      return hoverOf(scriptedLogs(...lines)[0]!.log.text, 'opcode', opcodes.length).split('**')[1];
+    };
+    assert.equal(titleAfter('GENERATE_KEY'), 'Delete session key');
+    assert.equal(titleAfter('GENERATE_KEY', 'EXTRACT_MASKED_OBJECT_USER'), 'Delete key');
+    assert.equal(titleAfter(), 'Delete key');
+  });
+
+  it('names the user of an id, but not for a refused login', () => {
+    const lines = ['0 a 1.1 LOGIN bob', '1 a 2.1 WRAP_KEY 7', '2 a 3.1 LOGIN eve !163'];
+    const { text } = scriptedLogs(...lines.map((line) => `${line} | User id : 14`))[0]!.log;
+    for (const row of [0, 1]) assert.match(hoverOf(text, 'userId', row), /The ID of \*\*bob\*\*\./);
+    assert.doesNotMatch(hoverOf(text, 'userId', 2), /\*\*eve/);
   });
 
   it('begins a new key at each creation or import after a deletion, and not at the deletion', () => {
     const [make, unwrap, drop] = ['CN_GENERATE_KEY', 'CN_UNWRAP_KEY', 'CN_DESTROY_OBJECT'];
     const text = keyLog(make, drop, unwrap, drop, make, drop);
     const links = (row: number) =>
-      /another key with this handle\. (.*)/.exec(hoverOf(text, 'privateKey', row))?.[1];
+      /another key with this handle\..*\n- (\S+)/.exec(hoverOf(text, 'privateKey', row))?.[1];
     assert.deepEqual([0, 1, 2, 3, 4, 5].map(links), [
-      '[Deleted on line 6](#6)',
-      '[Created on line 1](#1)',
-      '[Deleted on line 16](#16)',
-      '[Imported on line 11](#11)',
-      '[Deleted on line 26](#26)',
-      '[Created on line 21](#21)',
+      '[Deleted](#6)',
+      '[Created](#1)',
+      '[Deleted](#16)',
+      '[Imported](#11)',
+      '[Deleted](#26)',
+      '[Created](#21)',
     ]);
   });
 

@@ -11,13 +11,9 @@ function hintsOf(...lines: readonly string[]): readonly string[] {
 describe('the hint after a value', () => {
   for (const name of [
     'CN_LOGIN',
-    'CN_CHANGE_PSWD',
     'CN_AUTHORIZE_SESSION',
     'CN_ENCRYPT_SESSION_V2',
-    'CN_GEN_KEY_ENC_KEY',
     'CN_BACKUP_BEGIN',
-    'CN_SET_NODEID',
-    'CN_CERT_AUTH_SOURCE_KEY_EXCHANGE',
     'CN_GET_ALL_ATTRIBUTE_SIZE',
   ]) {
     it(`is left out for ${name}, which it would only spell out`, () => {
@@ -26,6 +22,8 @@ describe('the hint after a value', () => {
   }
 
   for (const [name, hint] of [
+    ['CN_GEN_PSWD_ENC_KEY', 'Generate password encryption key'],
+    ['CN_INIT_TOKEN', 'Initialisation start'],
     ['CN_CREATE_CO', 'Create admin'],
     ['CN_DESTROY_OBJECT', 'Delete session key'],
     ['CN_NIST_AES_WRAP', 'AES wrap or unwrap'],
