@@ -33,9 +33,6 @@ const historyStarts = [
   /^(?:User|Key) .{1,300}: .*(?:this log|(?:created|imported) on \d).*\.\r?\n(?:\r?\n|Key )/,
 ];
 
-/** How an exported table for a spreadsheet begins. Its rows quote the errors of clients. */
-const tableStart = /^[" ]?Time \(UTC\)\W+HSM\W+Who\W+Inferred\W+What happened\W+Outcome\W/i;
-
 /** @throws SkippedFile if this is the beginning of one of our own reports */
 export function skipReport(head: Uint8Array): void {
   const text = new TextDecoder()
@@ -49,8 +46,6 @@ export function skipReport(head: Uint8Array): void {
   const begins = (start: RegExp): boolean => beginnings.some((one) => start.test(one));
   if (reportStarts.some(begins)) throw new SkippedFile(l10n.t('it is an audit report, not a log.'));
   if (text.startsWith('b0VIM')) throw new SkippedFile(l10n.t('it is a swap file of Vim.'));
-  if (begins(tableStart))
-    throw new SkippedFile(l10n.t('it is a table for a spreadsheet, not a log.'));
   if (historyStarts.some(begins))
     throw new SkippedFile(l10n.t('it is the history of a key or user, not a log.'));
 }

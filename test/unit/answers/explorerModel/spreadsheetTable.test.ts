@@ -138,7 +138,7 @@ describe('a table for a spreadsheet beside its logs @slow', () => {
   it('does not hide a log below its header', async () => {
     const folder = await mkdtemp(path.join(scratch.path, 'logs-'));
     await writeFile(path.join(folder, 'a.csv'), spreadsheetHeader + Object.values(logs)[0]!);
-    assert.match((await runOnDisk(['decode', path.join(folder, 'a.csv')])).stdout, /CN_LOGIN/);
+    assert.match((await runOnDisk(['decode', folder])).stdout, /CN_LOGIN/);
   });
 
   for (const [content, listRows] of Object.entries(tables)) {
