@@ -112,7 +112,7 @@ const inClassic: Readonly<Partial<Record<FieldId, Expectation>>> = {
 /** The fields that only newer firmware prints, and some that it prints in another place. */
 const inNewer: Readonly<Partial<Record<FieldId, Expectation>>> = {
   versionNo: ['Version No : 2', /^Log format version · 2/, /Not documented by AWS/],
-  opcode: ['Opcode : CN_SHARE_OBJECT (0x12)', /^Share or unshare key/, /key share/],
+  opcode: ['Opcode : CN_SHARE_OBJECT (0x12)', /^Share key/, /key share/],
   userId: ['User id : 5', /^User ID · 5/, /Probably .* sent/],
   userName: ['User Name : payments_app', /^User name/],
   mechanism: ['Mechanism : 7', /^Mechanism · 7/, /number of the mechanism/],

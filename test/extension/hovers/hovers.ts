@@ -59,13 +59,13 @@ function stripMarkup(markdown: string): string {
 
 /**
  * The punctuation that a renderer could interpret, after removing escapes and the hover's own
- * markup: code, bold text, the rule and its links.
+ * markup: code, bold text, bullets, the rule and its links.
  */
 export function liveMarkup(markdown: string): string {
   return markdown
     .replace(escapeOrCode, 'x')
     .replace(ownLink, '$1')
-    .replace(/&nbsp;|&#(?:60|91|96);|^---$/gm, 'x')
+    .replace(/&nbsp;|&#(?:60|91|96);|^---$|^- /gm, 'x')
     .replace(/\*\*([^*\n]+)\*\*/g, '$1')
     .replace(/[^!-/:-@[-`{-~]/g, '');
 }
