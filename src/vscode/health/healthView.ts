@@ -67,8 +67,9 @@ export class HealthView {
   private abort = new AbortController();
   private page: HealthPage | undefined;
   private events: TimelineEvents | undefined;
-  /** Where the charts came from; undefined while there are none. */
+  /** Where the page's content came from; undefined while it has none. */
   private origin: LogSource | undefined;
+  private hasMetrics = false;
   private hasFailed = false;
   /** Whether the page waits for its first load. Metrics are billed, so a hidden tab reads none. */
   private isDue = false;
@@ -215,12 +216,13 @@ export class HealthView {
           },
         ),
         this.showEach(loadHealthParts(health, cluster, range, signal, timeout), (parts) => {
-          if (parts.metrics === undefined && source === this.origin) {
+          if (parts.metrics === undefined && this.hasMetrics && source === this.origin) {
             // The earlier charts say more than empty ones.
             this.fail(parts.notes.join(' '));
             return;
           }
-          this.origin = parts.metrics && source;
+          this.origin = source;
+          this.hasMetrics = parts.metrics !== undefined;
           if (span !== this.state.span) this.changeState({ span, zoom: null });
           const names = [printable(clusterId(cluster)), parts.hsmType, parts.state];
           const title = names.filter((name) => name !== undefined).join(' · ');

@@ -59,7 +59,8 @@ export abstract class FetchedLog {
     return error && l10n.t('Not up to date. {0}', error.message);
   }
 
-  private get connectionError(): HumanError | undefined {
+  /** Why its connection may no longer be asked about these events. */
+  get connectionError(): HumanError | undefined {
     try {
       if (this.origin === undefined || this.origin === this.currentSource()) return undefined;
     } catch (error) {

@@ -144,7 +144,7 @@ describeTabKind('a raw stream', (lab) => {
       await lens(/The connection has changed\. Run Reload Stream/).waitFor();
       await waitForEvents(6);
       await window().runCommand('CloudHSM: Reload Stream');
-      await waitForEvents(2);
+      await lens(/newest 2 events/).waitFor();
       await status('Not up to date').waitFor({ state: 'hidden' });
     },
   };

@@ -41,8 +41,10 @@ describe('Try Again in a tab, after a reload with expired credentials', () => {
     await window().treeRow(labCluster);
     await until('the safety check is repeated', () => operations().includes('LookupEvents'));
     await lab.clickTab(labHsm(1));
-    await window().page.keyboard.press('Control+End');
-    await window().line('0x7');
+    await until('the raw stream has the new events', async () => {
+      await window().page.keyboard.press('Control+End');
+      return (await window().lineTexts()).some((line) => line.endsWith('0x7'));
+    });
     await incomplete.waitFor({ state: 'hidden' });
     assert.deepEqual(
       operations().filter((name) => /Metric|^Start/.test(name)),

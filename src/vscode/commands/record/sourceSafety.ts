@@ -9,13 +9,16 @@ import { clusterFromLogGroup } from '../../../sources/model/logGroup';
 
 /** Asks AWS how well the logs' log group is protected; undefined for files. */
 export async function readSourceSafety(
-  { sourceOf }: Pick<CommandContext, 'sourceOf'>,
+  { sourceOf, streams }: Pick<CommandContext, 'sourceOf' | 'streams'>,
   sources: readonly vscode.Uri[],
   set: LogSet,
   signal: AbortSignal,
 ): Promise<GroupSafety | undefined> {
   const [stream] = sources.flatMap((source) => parseStreamUri(source) ?? []);
   if (stream === undefined) return undefined;
+  // The answer could be about another account than the events are from.
+  const [changed] = sources.flatMap((source) => streams.get(source)?.connectionError ?? []);
+  if (changed !== undefined) throw changed;
   const { connection, logGroup } = stream;
   const cluster = clusterFromLogGroup(logGroup);
   const isKeyStore = await inSlices(hasKeyStore(set), hostSlicing, signal);
