@@ -124,8 +124,11 @@ async function openClusterSource(
     { files: clients, listed: [clusterUri(connection, logGroup)] },
     host,
   );
-  const readSafety = async (hasKeyStore: boolean, signal: AbortSignal) =>
-    readGroupSafety(source(), listed, hasKeyStore, signal);
+  const readSafety = async (hasKeyStore: boolean, signal: AbortSignal) => {
+    const { obstacle } = pinned;
+    if (obstacle !== undefined) throw obstacle;
+    return readGroupSafety(source(), listed, hasKeyStore, signal);
+  };
   const safety = new WatchedSafety(readSafety, nowMs, logError);
   const checkConnection = (): void => {
     const { obstacle } = pinned;

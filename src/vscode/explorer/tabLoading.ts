@@ -133,6 +133,8 @@ export class TabLoading implements vscode.Disposable {
     this.isSuspended = false;
     this.error = undefined;
     for (const viewer of this.audiences) this.follow(viewer);
+    // The suspension may have cut a read short.
+    if (this.lastSearch !== undefined) void this.loadFor(this.lastSearch);
     this.changes.fire();
   }
 
