@@ -48,11 +48,14 @@ export class ForeignDocumentHover implements vscode.HoverProvider {
     if (!this.enabled.valueFor(document.uri)) return undefined;
     const name = knownNameAt(piece.text, piece.start);
     // The hover of a client's line explains its response, but not its opcode.
-    if (document.languageId === clientLanguage && name?.startsWith('CN_') !== true)
-      return undefined;
-    const hover = await this.explain(piece);
+    const isOpcode = name?.startsWith('CN_') === true;
+    if (document.languageId === clientLanguage && !isOpcode) return undefined;
+    const hasEvent = /usecs:|op_code/.test(piece.text);
+    const ofClient =
+      hasEvent || isOpcode ? undefined : await this.explainTailedClientLine(document, position);
+    const hover = ofClient ?? (await this.explain(piece));
     // Language detection scans only the start of a document, so it may have missed this event.
-    const isEvent = hover !== undefined && /usecs:|op_code/.test(piece.text);
+    const isEvent = hover !== undefined && hasEvent;
     if (isEvent && document.offsetAt(position) > detectionLength && mayHoldEvents(document))
       this.add(document.uri);
     return hover;

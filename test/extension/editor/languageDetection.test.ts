@@ -154,6 +154,9 @@ describe('the language of a file', () => {
     it('stays that of the AWS Toolkit in a Live Tail of client lines, which have hovers', async () => {
       const document = await startTail('aws-cwl-lt', `03:12:07\t${clientRecord()}\n`.repeat(3));
       await until('the line has a hover', () => hasHoverAt(document, 'returning'));
+      // An HSM's response also occurs in events.
+      await paste(document, 'Cfm3DeleteKey returned: 0xc6 : HSM Error: Key Access is denied\n');
+      assert.ok(await hasHoverAt(document, 'returning'));
       assert.equal(document.languageId, 'log');
     });
 
