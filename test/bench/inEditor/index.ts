@@ -113,11 +113,15 @@ async function measureAll(): Promise<EditorTimes> {
   const indexMs = milliseconds(() => documents.readSync(document)); // the text is already cached
   const log = documents.readSync(document);
   const keyAt = document.positionAt(text.indexOf(`: ${busyKey}`) + 3);
-  const references = new References(documents, {
-    logs: () => [],
-    sourcesOf: (tab) => [tab],
-    onDidChangeLog: () => new vscode.Disposable(() => undefined),
-  });
+  const references = new References(
+    documents,
+    {
+      logs: () => [],
+      sourcesOf: (tab) => [tab],
+      onDidChangeLog: () => new vscode.Disposable(() => undefined),
+    },
+    () => undefined,
+  );
   const firstReferencesMs = await elapsedMs(() => references.provideReferences(document, keyAt));
   const highlights = new Highlights(documents);
   const hints = new InlayHints(documents, {

@@ -7,8 +7,14 @@ import { originKinds, findSubjectOrigin } from '../../../cluster/subjects/subjec
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { eventRange, rangeOfSpan } from '../eventRange';
+import type { FetchedLookup } from '../../streams/rawLogLenses';
 import { showStatusNote } from '../../ui/statusNote';
-import { noOpenLogs, readOtherClusterLogs, reportSkippedLogs } from './openLogs';
+import {
+  noOpenLogs,
+  readOtherClusterLogs,
+  skippedLogMessages,
+  unfetchedMessages,
+} from './openLogs';
 
 /**
  * Goes from a key to its creation or import, from a user to their creation, and from a session to
@@ -18,6 +24,7 @@ export class Definitions implements vscode.DefinitionProvider {
   constructor(
     private readonly documents: AuditDocuments,
     private readonly views: ViewedLogs,
+    private readonly fetched: FetchedLookup,
   ) {}
 
   async provideDefinition(
@@ -42,12 +49,14 @@ export class Definitions implements vscode.DefinitionProvider {
       { open: here, origin },
       ...others.logs.map((open) => ({ open, origin: findSubjectOrigin(open.log, subject, asOf) })),
     ];
+    const unfetched = unfetchedMessages([here, ...others.logs], this.fetched);
+    const skipped = skippedLogMessages(others);
     for (const kind of originKinds) {
       const found = origins.find((one) => one.origin?.kind === kind);
       if (found?.origin === undefined) continue;
       if (subject.kind === 'session') {
         showStatusNote([vscode.l10n.t('Inferred: the last login of the same client connection.')]);
-      } else reportSkippedLogs(others);
+      } else showStatusNote(kind === 'made' ? skipped : [...unfetched, ...skipped]);
       const { uri, log } = found.open;
       const { row } = found.origin;
       const [span = findOpcodeSpan(log, row)] = findSubjectSpans(log, row, subject);
@@ -61,8 +70,8 @@ export class Definitions implements vscode.DefinitionProvider {
       ];
     }
     if (subject.kind === 'session' && findSession(own, subject.row) === undefined) {
-      showStatusNote([unknownSessionMessage()]);
-    } else reportSkippedLogs(others);
+      showStatusNote([...unfetched, unknownSessionMessage()]);
+    } else showStatusNote([...unfetched, ...skipped]);
     return [];
   }
 }

@@ -4,7 +4,7 @@ import { looksLikeAuditLog } from '../../../log/table/looksLikeAuditLog';
 import type { ViewedLog, ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { isAudit } from '../../platform/languageIds';
-import { showStatusNote } from '../../ui/statusNote';
+import type { FetchedLookup } from '../../streams/rawLogLenses';
 import { rangeBetween, sameUri, textTabUris, waitFor } from '../../platform/openTexts';
 
 /** The logs to search. */
@@ -62,12 +62,23 @@ export async function readOtherClusterLogs(
   return { logs, unread, areLeftOut };
 }
 
-/** Reports skipped logs in the status bar: those with an unknown cluster or an unloaded tab. */
-export function reportSkippedLogs({ areLeftOut = false, unread }: Omit<OpenLogs, 'logs'>): void {
+/** Names the skipped logs: those with an unknown cluster or an unloaded tab. */
+export function skippedLogMessages({ areLeftOut = false, unread }: OpenLogs): readonly string[] {
   const messages = areLeftOut
     ? [vscode.l10n.t('Other open logs are left out: their names do not show the same cluster.')]
     : [];
-  showStatusNote([...messages, ...skippedTabMessages(unread)]);
+  return [...messages, ...skippedTabMessages(unread)];
+}
+
+/** Says if one of the searched logs may be only part of its stream. */
+export function unfetchedMessages(
+  searched: readonly ViewedLog[],
+  fetched: FetchedLookup,
+): readonly string[] {
+  const isPart = searched
+    .flatMap(({ uri }) => fetched(uri) ?? [])
+    .some(({ hasOlder, missing }) => hasOlder || missing !== undefined);
+  return isPart ? [vscode.l10n.t('Only the fetched events were searched.')] : [];
 }
 
 /** @param unread the number of log tabs that were not searched */

@@ -7,8 +7,14 @@ import { findSubjectRows } from '../../../cluster/subjects/subjectRows';
 import type { ViewedLogs } from '../decoded/decodedViews';
 import type { AuditDocuments } from '../reading/auditDocuments';
 import { rangeOfSpan } from '../eventRange';
+import type { FetchedLookup } from '../../streams/rawLogLenses';
 import { showStatusNote } from '../../ui/statusNote';
-import { noOpenLogs, readOtherClusterLogs, reportSkippedLogs } from './openLogs';
+import {
+  noOpenLogs,
+  readOtherClusterLogs,
+  skippedLogMessages,
+  unfetchedMessages,
+} from './openLogs';
 
 /**
  * Finds the events of a key, user or session in all open logs of the cluster. Results point at the
@@ -18,6 +24,7 @@ export class References implements vscode.ReferenceProvider {
   constructor(
     private readonly documents: AuditDocuments,
     private readonly views: ViewedLogs,
+    private readonly fetched: FetchedLookup,
   ) {}
 
   async provideReferences(
@@ -37,18 +44,18 @@ export class References implements vscode.ReferenceProvider {
       subject.kind === 'session'
         ? noOpenLogs
         : await readOtherClusterLogs(this.documents, this.views, here.uri);
-    const locations = [here, ...others.logs].flatMap(({ uri, log }) =>
+    const searched = [here, ...others.logs];
+    const locations = searched.flatMap(({ uri, log }) =>
       findSubjectRows(log, subject).map(
         (row) => new vscode.Location(uri, rangeOfSpan(findOpcodeSpan(log, row))),
       ),
     );
-    reportSkippedLogs(others);
+    const notes = [...unfetchedMessages(searched, this.fetched), ...skippedLogMessages(others)];
     if (subject.kind === 'session') {
       const isKnown = findSession(own, subject.row) !== undefined;
-      showStatusNote([
-        isKnown ? inferredSessionMessage(locations.length) : unknownSessionMessage(),
-      ]);
+      notes.push(isKnown ? inferredSessionMessage(locations.length) : unknownSessionMessage());
     }
+    showStatusNote(notes);
     return locations;
   }
 }
