@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { loginOf, someTimeUsecs } from '../../extension/auditTexts';
@@ -17,6 +18,7 @@ const stored = Array.from({ length: 300 }, (_, row) => ({
   }),
   timestamp: Number(someTimeUsecs / 1000n) + row * 4000,
 }));
+const linesPerEvent = stored[0]!.message.trimEnd().split('\n').length + 1;
 
 describe('the tab of a raw stream', () => {
   let endpoint: Endpoint;
@@ -58,19 +60,20 @@ describe('the tab of a raw stream', () => {
     await status('Open older events').waitFor({ state: 'hidden' });
   });
 
-  it('offers older events if the fetched ones have no earlier failure, and goes to one there', async () => {
-    const usecs = someTimeUsecs - 4_000_000n;
-    const message = loginOf('early_bird', { usecs, response: refusal });
-    endpoint.store.seed('/aws/cloudhsm/cluster-abcdefghij3', 'hsm-abcdefghij3', [
-      { message, timestamp: Number(usecs / 1000n) },
-    ]);
+  it('offers older events if the fetched ones have no earlier failure, and goes to the nearest', async () => {
+    const failures = [-4_000_000n, 162_000_000n].map((laterUsecs) => {
+      const usecs = someTimeUsecs + laterUsecs;
+      const message = loginOf('early_bird', { usecs, response: refusal });
+      return { message, timestamp: Number(usecs / 1000n) };
+    });
+    endpoint.store.seed('/aws/cloudhsm/cluster-abcdefghij3', 'hsm-abcdefghij3', failures);
     await openStream();
     await window().goToLine(40);
     await window().runCommand('CloudHSM: Go to Previous Failure');
     await window().notification('No earlier failure among the fetched events');
     await takePicture(window(), 'stream-offer');
     await window().page.getByRole('button', { name: 'Fetch Older Events' }).click();
-    await status('Failure 1 of 11').waitFor();
+    assert.equal((await status(' of 12').innerText()).trim(), 'Failure 2 of 12');
   });
 
   it('fetches older events to go to a time before the fetched ones', async () => {
@@ -81,7 +84,18 @@ describe('the tab of a raw stream', () => {
     await window().page.keyboard.insertText(String(stored[5]!.timestamp));
     await prompt.getByText('Enter fetches older events').waitFor();
     await window().page.keyboard.press('Enter');
-    const linesPerEvent = stored[0]!.message.trimEnd().split('\n').length + 1;
+    await status(`Ln ${5 * linesPerEvent + 1},`).waitFor();
+  });
+
+  it('says that a look-up covers only the fetched events, and fetches an older sequence number', async () => {
+    await openStream();
+    await window().goToLine(stored[0]!.message.split('payments_app')[0]!.split('\n').length);
+    for (const key of ['End', 'ArrowLeft', 'Shift+F12']) await window().page.keyboard.press(key);
+    await status('Only the fetched events were searched').waitFor();
+    await window().page.keyboard.press('Escape');
+    await window().runCommand('CloudHSM: Go to Event by Sequence Number…');
+    await window().page.locator('.quick-input-title', { hasText: 'Sequence Number' }).waitFor();
+    await window().enter('5');
     await status(`Ln ${5 * linesPerEvent + 1},`).waitFor();
   });
 

@@ -194,7 +194,7 @@ export const goToTime: CommandFactory = (context) => async () => {
   if (typed === undefined) return;
   const reach = (log: ActiveLog): boolean => {
     if (isBeforeFetched(context, log, typed)) return false;
-    log.show(log.events.findByTime(typed) ?? last);
+    log.show(log.events.findByTime(typed) ?? log.events.findTimeEnds()?.[1] ?? last);
     return true;
   };
   const absence = vscode.l10n.t('No event is as old as {0}', isoTime(typed));

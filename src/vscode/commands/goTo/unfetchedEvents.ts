@@ -96,7 +96,20 @@ export async function fetchUntilReached(
     if (destination.reach(log)) return;
     await openOlderEvents(context)();
     if (vscode.window.activeTextEditor?.document !== document) return;
-    log = await getActiveLog(context);
+    log = keepPosition(log, await getActiveLog(context));
   }
   goToOrOffer(context, log, destination);
+}
+
+/** Stays at the same event after older ones were added. VS Code may report the new text before the moved cursor. */
+function keepPosition(before: ActiveLog, grown: ActiveLog): ActiveLog {
+  const event = before.events.at(Math.max(before.at, 0));
+  if (event === undefined) return grown;
+  const rowsToEnd = event.auditLog.length - event.row;
+  const at = grown.events.findNeighbour(
+    -1,
+    'next',
+    (table, row, log) => log === event.log && table.length - row === rowsToEnd,
+  );
+  return at === undefined ? grown : { ...grown, at, event: grown.events.at(at) };
 }
