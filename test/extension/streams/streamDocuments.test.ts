@@ -44,6 +44,9 @@ describe('a stream of the sample, opened by its address', () => {
     for (const { uri: address, events } of streams) {
       const document = await vscode.workspace.openTextDocument(address('sample'));
       assert.equal(document.languageId, 'cloudhsm-audit');
+      // VS Code may have kept the document of another suite, which loaded older events.
+      await vscode.commands.executeCommand('cloudhsm.reloadStream', document.uri);
+      await until('one page is shown', () => shownEvents(document).length <= pageSize);
       assert.deepEqual(shownEvents(document), messages(events.slice(-pageSize)));
     }
   });
