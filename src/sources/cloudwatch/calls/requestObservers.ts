@@ -1,4 +1,6 @@
 /** Passes every attempt of the SDK's clients to the `RequestLog`. */
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import type { HttpRequest, HttpResponse, MetadataBearer, MiddlewareStack } from '@smithy/types';
 import { awsErrorOf } from '../errors/awsErrorKind';
 import { type AwsOperation, servicePrefix, type SignInOperation } from './awsServices';
@@ -20,19 +22,15 @@ export function observeRequests<Input extends object, Output extends MetadataBea
       (args) => {
         const operation = commandName.replace(/Command$/, '') as AwsOperation;
         const attempt = { operation, region, request: args.request as HttpRequest };
-        return logAttempt(
-          log,
-          attempt,
-          () => next(args),
-          ({ output }) => describeOutput(output),
-        );
+        return logAttempt(log, attempt, () => next(args), describeOutput);
       },
     // Inside the SDK's retries.
     { step: 'finalizeRequest', priority: 'low', name: 'requestLog' },
   );
 }
 
-function describeOutput({ $metadata, ...members }: MetadataBearer): Outcome {
+function describeOutput({ output }: { output: MetadataBearer }): Outcome {
+  const { $metadata, ...members } = output;
   const lengths = Object.entries(members).flatMap(([name, member]) =>
     Array.isArray(member) && !sideLists.includes(name) ? member.length : [],
   );
@@ -66,19 +64,22 @@ export function observeSignIn(log: RequestLog | undefined) {
         region: await client.region()(),
         request,
       };
-      return logAttempt(
-        log,
-        attempt,
-        () => send(request, options),
-        ({ response: { statusCode, headers } }) => ({
-          status: statusCode,
-          error: headers['x-amzn-errortype']?.split(':')[0],
-          requestId: headers['x-amzn-requestid'],
-        }),
-      );
+      return logAttempt(log, attempt, () => send(request, options), describeSignIn);
     };
   };
   return [{ configure }];
+}
+
+async function describeSignIn({ response }: { response: HttpResponse }): Promise<Outcome> {
+  const { statusCode: status, headers } = response;
+  let error = headers['x-amzn-errortype']?.split(':')[0];
+  // STS names its error only in the body, which the SDK has yet to read.
+  if (status >= 400 && error === undefined) {
+    const body = await buffer(response.body as Readable);
+    response.body = Readable.from([body]);
+    error = /<Code>(\w+)<\/Code>/.exec(body.toString())?.[1];
+  }
+  return { status, error, requestId: headers['x-amzn-requestid'] };
 }
 
 function signInOperationOf({ path, headers }: HttpRequest): SignInOperation {
@@ -93,7 +94,7 @@ async function logAttempt<Result>(
   log: RequestLog,
   { operation, region, request }: { operation: AwsOperation; region: string; request: HttpRequest },
   send: () => Promise<Result>,
-  describe: (result: Result) => Outcome,
+  describe: (result: Result) => Outcome | Promise<Outcome>,
 ): Promise<Result> {
   const attempt = Number(/attempt=(\d+)/.exec(request.headers['amz-sdk-request'] ?? '')?.[1] ?? 1);
   const fields = { service: servicePrefix(operation), operation, region, attempt };
@@ -102,7 +103,7 @@ async function logAttempt<Result>(
     log.request({ ...fields, durationMs: performance.now() - startMs, ...outcome });
   try {
     const result = await send();
-    write(describe(result));
+    write(await describe(result));
     return result;
   } catch (error) {
     const { name, code, status } = awsErrorOf(error);

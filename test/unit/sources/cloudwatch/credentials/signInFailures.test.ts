@@ -209,6 +209,17 @@ describe('a sign-in', () => {
     return error;
   }
 
+  it('that STS refuses is logged with the error’s name, and explained as without --debug @slow', async () => {
+    const body =
+      '<ErrorResponse><Error><Code>InvalidClientTokenId</Code><Message>marked</Message></Error></ErrorResponse>';
+    files.setEnvironment({ AWS_ENDPOINT_URL: await serverAnswering(403, body)() });
+    await files.writeConfig(`[profile p]\n${roleProfileFrom(keys)}`);
+    const args = ['clusters', '--profile', 'p', '--region', 'eu-west-1'];
+    const { stderr } = await runCommand([...args, '--debug'], {});
+    assert.match(stderr, /operation=AssumeRole .* status=403 error=InvalidClientTokenId\n/);
+    assert.equal(stderr.replace(/.*debug: .*\n/g, ''), (await runCommand(args, {})).stderr);
+  });
+
   for (const [kind, [settings, service]] of Object.entries(kinds)) {
     it(`with ${kind} is logged by --debug, without its secrets @slow`, async () => {
       files.setEnvironment({ AWS_ENDPOINT_URL: services.url });
