@@ -4,7 +4,7 @@ import { createGunzip } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import { getOrAdd, groupBy } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
-import { defaultUnpackLimits } from '../../sources/files/unpackBudget';
+import { createFileMeter, type UnpackBudget } from '../../sources/files/unpackBudget';
 import { streamOfFileName } from '../../sources/files/pathNames';
 import type { Disk, FileIdentity } from './disk';
 import { hashChunks } from './fileVersion';
@@ -20,6 +20,7 @@ interface Candidate {
   /** Empty for a file on the disk. */
   readonly archive: string;
   readonly size: number;
+  readonly budget: UnpackBudget | undefined;
   read(): AsyncIterable<Uint8Array>;
 }
 
@@ -74,8 +75,8 @@ async function matchFiles(
 ): Promise<readonly Match[]> {
   const matches: Match[] = [];
   const files = found.flatMap(({ file, identity }) => {
-    const { id, archive = '', size = 0 } = identity ?? {};
-    return id === undefined ? [] : { file, archive, size, read: () => disk.read(file) };
+    const { id, archive = '', size = 0, budget } = identity ?? {};
+    return id === undefined ? [] : { file, archive, size, budget, read: () => disk.read(file) };
   });
   for (const named of groupBy(files, comparableName).values()) {
     if (new Set(named.map(({ archive }) => archive)).size === 1) continue;
@@ -139,9 +140,10 @@ function isPacked({ file }: Candidate): boolean {
 /** Presents a gzip file as its content. A damaged one stays as it is, so that it is read and reported. */
 function unpackCandidate(one: Candidate): Promise<Candidate> {
   const read = () => pipeline(one.read(), createGunzip({ chunkSize: 1 << 18 }), () => undefined);
-  const most = defaultUnpackLimits.ratio * one.size;
+  const meter = one.budget?.createMeter(one.file) ?? createFileMeter(one.size);
+  const most = meter.room();
   return hashChunks(read(), most).then(
-    ({ bytes: size }) => (size < most ? { ...one, size, read } : one),
+    ({ bytes: size }) => (meter.add(size) && size < most ? { ...one, size, read } : one),
     () => one,
   );
 }

@@ -13,6 +13,7 @@ import { openRawFile, type RawFile } from '../../sources/files/indexedFile';
 import { readListingFile } from '../../sources/files/listingFile';
 import { listLogFiles } from '../../sources/files/logFiles';
 import { type OpenedLog, openLog, type OpenLogOptions } from '../../sources/files/openLog';
+import type { UnpackBudget } from '../../sources/files/unpackBudget';
 import { DamagedArchive } from './inputErrors';
 
 export interface FileIdentity {
@@ -27,6 +28,8 @@ export interface FileIdentity {
   readonly touched?: bigint;
   /** The archive of which it is a member. */
   readonly archive?: string;
+  /** What the gzip files in that archive may unpack to. */
+  readonly budget?: UnpackBudget;
 }
 
 export type RawInput = Pick<RawFile, 'bytes' | 'parts'>;
@@ -108,8 +111,8 @@ export function createNodeDisk({ standardInput, ...abortable }: DiskOptions = {}
     const { root = file, member } = archives.at(file) ?? {};
     const outer = identifyOnDisk(member === undefined ? file : root);
     if (member === undefined || outer?.id === undefined) return outer;
-    const { path, size, archive } = member;
-    return { ...outer, id: outer.id + path.slice(root.length), size, archive };
+    const { path, size, archive, budget } = member;
+    return { ...outer, id: outer.id + path.slice(root.length), size, archive, budget };
   }
   return {
     stored,

@@ -18,7 +18,8 @@ import { DamagedFile } from './inputErrors';
 export async function readPipedListing(
   opened: OpenedLog,
 ): Promise<{ readonly listing: Listing | undefined; readonly again: OpenedLog }> {
-  const head = decodeSavedBytes(Buffer.from(opened.head)).text;
+  const decode = (bytes: Buffer) => decodeSavedBytes(bytes, maxListingBytes, opened.createMeter);
+  const head = decode(Buffer.from(opened.head)).text;
   if (readListing(head) === undefined)
     return { listing: recogniseOtherOutput(head), again: opened };
   const chunks: Uint8Array[] = [];
@@ -34,7 +35,7 @@ export async function readPipedListing(
     yield* chunks;
     yield* { [Symbol.asyncIterator]: () => source };
   }
-  const whole = size > maxListingBytes ? undefined : decodeSavedBytes(Buffer.concat(chunks));
+  const whole = size > maxListingBytes ? undefined : decode(Buffer.concat(chunks));
   const listing = whole ? readListing(whole.text, whole.isCut) : oversizedListing(head);
   // An archive of many log groups may begin with CloudTrail's.
   if (listing === undefined && !mayBeTrail(head)) throw new DamagedFile([mixedMessage()]);

@@ -3,7 +3,6 @@ import { awsCliYaml } from '../../log/containers/text/awsCliYaml';
 import { eventClue } from '../../log/embedded/eventClue';
 import { AuditLog } from '../../log/table/auditLog';
 import { looksLikeAuditLog } from '../../log/table/looksLikeAuditLog';
-import { gunzipRecord } from '../../sources/files/gunzip';
 import { unwrapDocument } from './unwrappedText';
 
 /** A raw log has an event within so many characters. */
@@ -30,7 +29,7 @@ export function isRawLogText(text: string): boolean {
 export function holdsEvents(text: string): boolean {
   // This answer is not worth loading the YAML library.
   if (detectWrappingContainer(text) === awsCliYaml) return eventClue.test(text);
-  const { table } = unwrapDocument(text, { gunzip: gunzipRecord })?.log ?? AuditLog.of(text);
+  const { table } = unwrapDocument(text)?.log ?? AuditLog.of(text);
   for (let row = 0; row < table.length; row++)
     if (table.opcode(row) !== undefined && Number.isFinite(table.timeUsecs(row))) return true;
   return false;

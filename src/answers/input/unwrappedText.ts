@@ -4,6 +4,8 @@ import { createUnwrapper, detectWrappingContainer } from '../../log/containers/c
 import { readingNotes } from '../../log/containers/notes/readingNotes';
 import { ReadResult } from '../../log/containers/notes/readResult';
 import { indexUnwrapped } from '../../log/containers/unwrappedPart';
+import { gunzipRecord } from '../../sources/files/gunzip';
+import { createFileMeter } from '../../sources/files/unpackBudget';
 import { type FileNames, HsmGuesses } from './hsmGuesses';
 
 export interface UnwrappedText extends Pick<LogPart, 'log' | 'locationOf'> {
@@ -17,13 +19,15 @@ export interface UnwrappedText extends Pick<LogPart, 'log' | 'locationOf'> {
 /** Unwraps a document in a container such as JSON or CSV; undefined for any other text. */
 export function unwrapDocument(
   text: string,
-  options: Pick<UnwrapOptions, 'gunzip' | 'yaml'> = {},
+  options: Pick<UnwrapOptions, 'yaml'> = {},
   names: FileNames = {},
 ): UnwrappedText | undefined {
   const container = detectWrappingContainer(text);
   if (container === undefined) return undefined;
   const reading = new ReadResult();
-  const unwrapper = createUnwrapper(container, reading, options);
+  const meter = createFileMeter(text.length);
+  const gunzip = (record: Uint8Array) => gunzipRecord(record, meter);
+  const unwrapper = createUnwrapper(container, reading, { ...options, gunzip });
   unwrapper.push(new TextEncoder().encode(text));
   unwrapper.end();
   const part = indexUnwrapped(reading.take());

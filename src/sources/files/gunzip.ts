@@ -7,6 +7,7 @@ import {
   crc32,
   createInflateRaw,
   type InflateRaw,
+  type ZlibOptions,
 } from 'node:zlib';
 import type { Damage } from '../../log/containers/notes/describeDamage';
 import { ByteQueue } from './byteQueue';
@@ -346,19 +347,24 @@ class Inflater {
 const largestRecord = 256 << 20;
 
 /**
- * Decompresses gzip embedded in a record.
+ * Decompresses gzip in one step, as for a record.
  * @param meter counts all records of a file
  * @throws RangeError above the limit, or zlib's error for invalid data
  */
-export function gunzipRecord(bytes: Uint8Array, meter?: UnpackMeter): Uint8Array {
-  const maxOutputLength = Math.max(1, Math.min(largestRecord, meter?.room() ?? Infinity));
+export function gunzipRecord(
+  bytes: Uint8Array,
+  meter: UnpackMeter,
+  options: ZlibOptions = {},
+): Buffer {
+  const most = options.maxOutputLength ?? largestRecord;
+  const maxOutputLength = Math.max(1, Math.min(most, meter.room()));
   try {
-    const record = gunzipSync(bytes, { maxOutputLength });
-    meter?.add(record.length);
+    const record = gunzipSync(bytes, { ...options, maxOutputLength });
+    meter.add(record.length);
     return record;
   } catch (error) {
     // Otherwise every further record could take as long again.
-    if (error instanceof RangeError) meter?.add(maxOutputLength);
+    if (error instanceof RangeError) meter.add(maxOutputLength);
     throw error;
   }
 }

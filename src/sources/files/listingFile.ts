@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { constants, gunzipSync } from 'node:zlib';
+import { constants } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
 import { hasAuditEvents } from '../../log/client/indexing/clientIndex';
 import { headLength } from '../../log/containers/containers';
@@ -12,8 +12,9 @@ import { formatBytes } from '../../log/text/quantities';
 import { HumanError } from '../humanError';
 import { readBytesAt } from './byteChunks';
 import { openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
-import { isGzip } from './gunzip';
+import { gunzipRecord, isGzip } from './gunzip';
 import { decodeFileText } from './textEncoding';
+import { createFileMeter, type UnpackMeter } from './unpackBudget';
 
 /** Five times the verbose list of a full cluster. */
 export const maxListingBytes = 128_000_000;
@@ -26,34 +27,36 @@ const packedHeadLength = 512;
 export function readListingFile(stored: StoredFile): Listing | undefined {
   let file: ReopenedBytes | undefined;
   let text = '';
-  let limit = maxListingBytes;
+  const createMeter = (): UnpackMeter =>
+    typeof stored === 'string'
+      ? createFileMeter(file?.size ?? 0)
+      : stored.budget.createMeter(stored.path);
+  const decode = (bytes: Buffer) => decodeSavedBytes(bytes, maxListingBytes, createMeter);
   try {
     file = openBytes(stored);
     const { size } = file;
     const head = readBytesAt(file, 0, headLength);
     const isPacked = isGzip(head);
-    text = decodeSavedBytes(isPacked ? head.subarray(0, packedHeadLength) : head).text;
+    text = decode(isPacked ? head.subarray(0, packedHeadLength) : head).text;
     if (!mayBeListing(text)) {
       if (!isPacked && size <= head.length) return recogniseOtherOutput(text);
       if (isPacked || size > maxSearchedBytes || hasAuditEvents(text)) return undefined;
       const bytes = readBytesAt(file, 0, size);
       const marks = ['key-reference', 'cluster-coverage', '"eventSource"'];
-      return marks.some((mark) => bytes.includes(mark)) ? parseListingBytes(bytes) : undefined;
+      return marks.some((mark) => bytes.includes(mark))
+        ? parseListingBytes(bytes, decode(bytes))
+        : undefined;
     }
     // A log that only mentions such output is not read whole.
     const isLarge = size > maxListingBytes;
     if ((isLarge || hasAuditEvents(text)) && readListing(text) === undefined) return undefined;
     if (isLarge) return oversizedListing(text);
     const whole = readBytesAt(file, 0, size);
-    if (!isPacked) return parseListingBytes(whole) ?? recogniseOtherOutput(text);
-    const meter = typeof stored === 'string' ? undefined : stored.budget.createMeter(stored.path);
-    limit = Math.min(limit, meter?.room() ?? Infinity);
-    const decoded = decodeSavedBytes(whole, limit);
-    meter?.add(decoded.text.length);
-    return parseListingBytes(whole, decoded);
+    const listing = parseListingBytes(whole, decode(whole));
+    return isPacked ? listing : (listing ?? recogniseOtherOutput(text));
   } catch (error) {
     const { code } = ((error as Error).cause ?? {}) as NodeJS.ErrnoException;
-    const isOversized = code === 'ERR_BUFFER_TOO_LARGE' && limit === maxListingBytes;
+    const isOversized = code === 'ERR_BUFFER_TOO_LARGE' && createMeter().room() >= maxListingBytes;
     return isOversized ? oversizedListing(text) : undefined; // reading it as a log reports any other error
   } finally {
     file?.close();
@@ -74,18 +77,24 @@ const base64 = /(?<="[dD]ata": ?)"(?:H4sI|eyJ)[\w+/=\\]*(?:"|$)|(?<!.)H4sI[\w+/=
 
 /**
  * The text of a whole file, or of its beginning. Records in base64 become JSON strings.
- * @throws HumanError if it is damaged gzip, or unpacks to more than the limit
+ * @param createMeter is called for each layer of gzip
+ * @throws HumanError if it is damaged gzip, or unpacks to more than a limit
  */
 export function decodeSavedBytes(
   bytes: Buffer,
   limit = maxListingBytes,
+  createMeter = () => createFileMeter(bytes.length),
 ): { text: string; isCut: boolean } {
   let isCut = false;
   let maxOutputLength = limit;
-  const unpack = (packed: Buffer, isCompressed: boolean): string => {
+  const recordMeter = createMeter();
+  const unpack = (packed: Buffer, isCompressed: boolean, meter = recordMeter): string => {
     if (!isCompressed) return decodeFileText(packed);
-    const plain = gunzipSync(packed, { finishFlush: constants.Z_SYNC_FLUSH, maxOutputLength });
-    maxOutputLength = Math.max(1, maxOutputLength - plain.length);
+    const plain = gunzipRecord(packed, meter, {
+      finishFlush: constants.Z_SYNC_FLUSH,
+      maxOutputLength,
+    });
+    maxOutputLength -= plain.length;
     // Gzip ends with the length of its text.
     isCut ||= packed.length < 4 || packed.readUInt32LE(packed.length - 4) > plain.length;
     return decodeFileText(plain);
@@ -100,7 +109,7 @@ export function decodeSavedBytes(
     }
   };
   try {
-    const text = unpack(bytes, isGzip(bytes));
+    const text = unpack(bytes, isGzip(bytes), createMeter());
     return { text: mayBeListing(text) ? text : text.replace(base64, decode), isCut };
   } catch (cause) {
     const message = l10n.t('The file cannot be fully decompressed. Copy it again, or unpack it.');

@@ -28,7 +28,12 @@ import {
 import { indexChunks } from './indexedChunks';
 import { namesInPath } from './pathNames';
 import { Utf8 } from './textEncoding';
-import { defaultUnpackLimits, UnpackBudget, type UnpackLimits } from './unpackBudget';
+import {
+  defaultUnpackLimits,
+  UnpackBudget,
+  type UnpackLimits,
+  type UnpackMeter,
+} from './unpackBudget';
 
 /** A file or standard input whose format has been detected but whose events are unread. */
 export interface OpenedLog {
@@ -40,6 +45,8 @@ export interface OpenedLog {
   readonly head: Uint8Array;
   /** Streams the whole text as UTF-8, for other kinds of log. Use instead of `parts`. */
   text(): AsyncIterable<Uint8Array>;
+  /** For gzip inside that text. */
+  readonly createMeter: () => UnpackMeter;
   /** Whether offsets in that text are file offsets: it was neither decompressed nor transcoded. */
   readonly hasLocations: boolean;
   /** The length of the byte order mark before that text. */
@@ -101,7 +108,8 @@ export async function openLog(
   const limits = { ...defaultUnpackLimits, ...options.limits };
   const budget =
     member?.budget ?? new UnpackBudget(() => Math.max(stats?.size ?? 0, packed.arrived), limits);
-  const limitLayer = (): GunzipLimits => ({ meter: budget.createMeter(path), kept: limits.kept });
+  const createMeter = (): UnpackMeter => budget.createMeter(path);
+  const limitLayer = (): GunzipLimits => ({ meter: createMeter(), kept: limits.kept });
   const { queue, isCompressed } = await removeGzipLayers(packed, reading, limitLayer, again);
   const fullHead = queue.peek(headLength);
   await (isFile ? fullHead : Promise.race([fullHead, sleep(headMs, undefined, { ref: false })]));
@@ -111,7 +119,7 @@ export async function openLog(
   const hasLocations = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
   const decoded = { head, utf8, signal };
-  const recordMeter = budget.createMeter(path);
+  const recordMeter = createMeter();
   const unwrapper = createUnwrapper(container, reading, {
     ...namesInPath(path),
     withLocations: hasLocations,
@@ -126,6 +134,7 @@ export async function openLog(
     isCompressed,
     head,
     text: () => readText(decoded),
+    createMeter,
     mark,
     hasLocations,
     reading,

@@ -65,3 +65,8 @@ export class UnpackBudget {
     return { room, add };
   }
 }
+
+/** For a file or document that is in no archive. */
+export function createFileMeter(packedBytes: number): UnpackMeter {
+  return new UnpackBudget(() => packedBytes).createMeter('');
+}

@@ -9,7 +9,6 @@ import type { NamedLog } from '../../answers/input/namedLog';
 import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { hsmInPath, namesInPath } from '../../sources/files/pathNames';
-import { gunzipRecord } from '../../sources/files/gunzip';
 import { baseName } from '../addresses/tabName';
 import { parseStreamUri } from '../addresses/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
@@ -70,10 +69,7 @@ export class SourceLogs {
     log: AuditLog,
     name: string | undefined,
   ): Promise<UnwrappedText | undefined> {
-    const options = {
-      gunzip: gunzipRecord,
-      ...(await detectWrappingContainer(log.text)?.load?.()),
-    };
+    const options = await detectWrappingContainer(log.text)?.load?.();
     if (!this.containers.has(log)) {
       this.containers.set(log, unwrapDocument(log.text, options, { known: name }));
     }

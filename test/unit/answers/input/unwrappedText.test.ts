@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { gunzipSync } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 import * as yaml from 'js-yaml';
 import { unwrapDocument } from '../../../../src/answers/input/unwrappedText';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
@@ -7,14 +7,19 @@ import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
 
-const gunzip = (bytes: Uint8Array): Uint8Array => gunzipSync(bytes);
 const events = sampleEvents(1, 12);
 
 describe('a log taken out of its container', () => {
+  it('unpacks to no more than a file of its size @slow', () => {
+    const data = gzipSync(' '.repeat(17 << 20)).toString('base64');
+    const { notes } = unwrapDocument(JSON.stringify({ awslogs: { data } }))!;
+    assert.match(notes.join(), /unpacks to more than the limit/);
+  });
+
   for (const { title, container, includes, write, reread } of recordForms) {
     it(`${title}: has one row per event, with its stream and its original position`, () => {
       const text = write(events) as string;
-      const unwrapped = unwrapDocument(text, { gunzip, yaml });
+      const unwrapped = unwrapDocument(text, { yaml });
       assert.ok(unwrapped);
       const { log, rawOffset, locationOf } = unwrapped;
       assert.equal(log.length, events.length);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { trailRecords } from '../../../../generators/sample/trailStory';
 import { UnpackBudget } from '../../../../src/sources/files/unpackBudget';
 import { packArchive, zipOf } from '../../../fixtures/archives';
 import { raw, readPiped } from '../../../fixtures/containers/readLog';
@@ -56,6 +57,25 @@ describe('the limit on unpacking', () => {
         const { code, stderr } = await summarise(await pack(17));
         assert.equal(code, 2);
         assert.match(stderr, /unpacks to more than/);
+      });
+    }
+
+    const calls = (mebibytes: number) =>
+      gzipSync(JSON.stringify({ Records: trailRecords().slice(0, 1) }).padEnd(mebibytes << 20));
+    const packedCalls = (count: number) =>
+      `{"awslogs":{"data":"${calls(1).toString('base64')}"}}\n`.repeat(count);
+    const trailForms: typeof forms = {
+      gzip: calls,
+      'packed records in gzip': (count) => gzipSync(packedCalls(count)),
+      'packed records in a zip file': (count) =>
+        zipOf({ 'a.json': packedCalls(9), 'b.json': packedCalls(count - 9) }),
+    };
+    for (const [form, pack] of Object.entries(trailForms)) {
+      it(`applies to CloudTrail events as ${form}`, async () => {
+        assert.doesNotMatch((await summarise(await pack(15))).stderr, /unpacks to more than/);
+        const { code, stderr } = await summarise(await pack(17));
+        assert.match(stderr, /unpacks to more than/);
+        assert.equal(code, 2);
       });
     }
 
