@@ -30,7 +30,7 @@ export const refusedFiles: readonly Container[] = [
 ];
 
 /** A container that reads nothing and reports the whole file as `damage`. */
-function createRefusal(damage: Damage, recognises: Container['recognises']): Container {
+export function createRefusal(damage: Damage, recognises: Container['recognises']): Container {
   return {
     name: 'refused',
     isText: false,

@@ -25,6 +25,7 @@ import { recordForms } from '../../../fixtures/containers/recordForms';
 import { cluster } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
 import { caseCount } from '../../../host/caseCount';
+import { runOnDisk } from '../../cli/fakeIo';
 
 /** Summarises a read. Damage to the gzip and to its content is reported in no fixed order. */
 function summariseRead({ log, records }: Read) {
@@ -285,16 +286,15 @@ describe('opening a log', () => {
     await assert.rejects(readAll(second), { name: 'AbortError' });
   });
 
-  it('names Python dictionaries in the cells of a CSV file as the cause', async () => {
+  it('names Python dictionaries in the cells of a CSV file as the only cause', async () => {
     const rows = storedMessages.map(
       (text, at) =>
         `${at},"{'field': '@message', 'value': '${JSON.stringify(text).slice(1, -1)}'}"`,
     );
-    const { log } = await readAll(await openLog(write('cells.csv', [',0', ...rows].join('\n'))));
-    assert.deepEqual(
-      log.reading.damaged.map(({ damage }) => damage),
-      ['pythonCells'],
-    );
+    const file = write('cells.csv', [',0', ...rows].join('\n'));
+    const { code, stderr } = await runOnDisk(['decode', file]);
+    assert.match(stderr, /^.*printed Python dictionaries.*\n$/);
+    assert.equal(code, 2);
   });
 
   it('reports no damage in JSON whose events follow a long column of times', async () => {
