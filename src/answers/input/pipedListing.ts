@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { damageNotes } from '../../log/containers/notes/readingNotes';
 import type { Listing } from '../../log/listings/listing';
 import { recogniseOtherOutput } from '../../log/listings/otherOutput';
 import { readListing } from '../../log/listings/readListing';
@@ -36,7 +37,14 @@ export async function readPipedListing(
     yield* { [Symbol.asyncIterator]: () => source };
   }
   const whole = size > maxListingBytes ? undefined : decode(Buffer.concat(chunks));
-  const listing = whole ? readListing(whole.text, whole.isCut) : oversizedListing(head);
+  const { reading, isCompressed } = opened;
+  if (reading.damages.has('bomb'))
+    throw new DamagedFile(damageNotes(reading), ['bomb'], isCompressed);
+  // Nothing has been parsed yet, so damage that has a place is in the gzip.
+  const isDamaged = reading.damaged.some(({ location }) => location !== undefined);
+  const listing = whole
+    ? readListing(whole.text, whole.isCut || isDamaged)
+    : oversizedListing(head);
   // An archive of many log groups may begin with CloudTrail's.
   if (listing === undefined && !mayBeTrail(head)) throw new DamagedFile([mixedMessage()]);
   return { listing, again: { ...opened, text } };

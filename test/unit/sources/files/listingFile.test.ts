@@ -6,6 +6,7 @@ import {
   oversizedListing,
 } from '../../../../src/sources/files/listingFile';
 import { trailRecords } from '../../../../generators/sample/trailStory';
+import { loginText } from '../../../fixtures/loginText';
 import { runCommand } from '../../cli/fakeIo';
 
 describe('a compressed file that is read whole', () => {
@@ -21,6 +22,19 @@ describe('a compressed file that is read whole', () => {
     assert.equal(parseListingBytes(gzipSync(line))?.fault, undefined);
     const cut = gzipSync(line, { finishFlush: constants.Z_SYNC_FLUSH });
     assert.equal(parseListingBytes(cut)?.fault, 'damaged');
+  });
+});
+
+describe('compressed CloudTrail events in a pipe @slow', () => {
+  it('fail an audit if they are truncated or unpack to more than the limit', async () => {
+    const line = `${JSON.stringify(trailRecords()[0])}\n`;
+    const audit = (bytes: Buffer) =>
+      runCommand(['audit', 'a.log', '-'], { 'a.log': loginText({ sequence: 1 }), '-': bytes });
+    const whole = await audit(gzipSync(line));
+    const cut = await audit(gzipSync(line, { finishFlush: constants.Z_SYNC_FLUSH }));
+    const large = await audit(gzipSync(line.padEnd(17 << 20)));
+    assert.deepEqual([whole.code, cut.code, large.code], [0, 2, 2]);
+    assert.match(large.stderr, /unpacks to more than the limit/);
   });
 });
 
