@@ -9,7 +9,13 @@ import type { Disk } from './disk';
 import type { Batch } from './eventBatch';
 import { hasClientText } from './eventlessFiles';
 import { classifyContent } from './fileContent';
-import { DamagedFile, SkippedClientLog, SkippedFile, type SkippedRecords } from './inputErrors';
+import {
+  DamagedFile,
+  SkippedCheckpoint,
+  SkippedClientLog,
+  SkippedFile,
+  type SkippedRecords,
+} from './inputErrors';
 import { hsmOfFileName } from './expectedLogs';
 
 /** An `unknown` file gives no events, but may hold some. An `other` file holds none. */
@@ -55,7 +61,7 @@ export function skipCheckpoint(head: Uint8Array): void {
   const text = new TextDecoder().decode(head.subarray(0, 1024));
   // A user name in a log could spell the format.
   if (/^\s*\{\s*"(?:format|boots)"/.test(text) && beginsCheckpoint(text))
-    throw new SkippedFile(l10n.t('it is a checkpoint, not a log.'));
+    throw new SkippedCheckpoint(l10n.t('it is a checkpoint, not a log.'));
 }
 
 /** Damage that hides whether a file is a log. */

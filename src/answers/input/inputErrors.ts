@@ -44,3 +44,5 @@ export class SkippedFile extends Error {
 }
 
 export class SkippedClientLog extends SkippedFile {}
+
+export class SkippedCheckpoint extends SkippedFile {}

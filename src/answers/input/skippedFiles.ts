@@ -5,7 +5,7 @@ import { getOrAdd } from '../../log/collections/maps';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
 import { formatInteger } from '../../log/text/quantities';
 import { type Note, formatFileName } from './note';
-import type { SkippedFile, SkippedRecords } from './inputErrors';
+import { SkippedCheckpoint, type SkippedFile, type SkippedRecords } from './inputErrors';
 import { hsmOfFileName, ExpectedLogs, type ReadFile } from './expectedLogs';
 
 interface Folder {
@@ -63,14 +63,17 @@ export class SkippedFiles {
         yield about(l10n.t('skipped {0} files that are not audit logs: {1}.', ...some));
       const isFile = files.has(folder);
       if (isFile ? read.size > 0 : read.has(folder)) continue;
-      const sentence = isFile
-        ? l10n.t(
-            'there are no audit events in it. To use a checkpoint, verify the logs against it.',
-          )
-        : l10n.t('there are no audit events in this folder.');
-      yield { code: 'eventless', file: folder, sentence };
+      yield { code: 'eventless', file: folder, sentence: noEventsMessage(files.get(folder)) };
     }
   }
+}
+
+/** @param skipped undefined for a folder */
+function noEventsMessage(skipped: SkippedFile | undefined): string {
+  if (skipped === undefined) return l10n.t('there are no audit events in this folder.');
+  return skipped instanceof SkippedCheckpoint
+    ? l10n.t('there are no audit events in it. To use a checkpoint, verify the logs against it.')
+    : l10n.t('there are no audit events in it.');
 }
 
 function failedDownloadMessage(): string {
