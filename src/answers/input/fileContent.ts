@@ -26,7 +26,7 @@ function isNoise(bytes: string): boolean {
 }
 
 /** Whether a text has a trace of events, also inside base64. */
-function mayHoldEvents(text: string): boolean {
+export function mayHoldEvents(text: string): boolean {
   for (const [run] of text.matchAll(/(?<![\w+/])[\w+/]{40}[\w+/\r\n]*/g)) {
     const bytes = Buffer.from(run, 'base64').toString('latin1');
     // By chance, one of many checksums begins like a packed file.

@@ -1,12 +1,10 @@
 import { createHash } from 'node:crypto';
-import * as l10n from '@vscode/l10n';
-import { beginsSpreadsheetTable } from '../../log/export/spreadsheetHeader';
 import { damageNotes } from '../../log/containers/notes/readingNotes';
 import type { ReopenedBytes } from '../../sources/files/fileBytes';
 import { namesInPath } from '../../sources/files/pathNames';
 import type { Checksum } from './namedLog';
 import type { ClientFiles } from './clientFiles';
-import { DamagedFile, ListingPipe, SkippedFile } from './inputErrors';
+import { DamagedFile, ListingPipe } from './inputErrors';
 import { readPipedListing } from './pipedListing';
 import type { Listing } from '../../log/listings/listing';
 import type { OpenedLog } from '../../sources/files/openLog';
@@ -16,6 +14,7 @@ import { ChangedEncoding, findUtf16Start } from '../../sources/files/textEncodin
 import { findIrregularEvents } from '../../log/table/irregularity';
 import { type Batch, EventBatch } from './eventBatch';
 import type { LogPart } from '../../log/table/logPart';
+import { skipExportedTable } from './exportedTable';
 import { FileVersion } from './fileVersion';
 import { skipCheckpoint, skipReport, readUnlessEventless } from './folderFiles';
 import { headLength } from '../../log/containers/containers';
@@ -118,8 +117,7 @@ export class FileReader {
     const opened = await this.open();
     try {
       skipCheckpoint(opened.head);
-      if (beginsSpreadsheetTable(new TextDecoder().decode(opened.head)))
-        throw new SkippedFile(l10n.t('it is a table for a spreadsheet, not a log.'));
+      if (!isSingleUse) await skipExportedTable(this.file, opened.head, this.disk);
       if (options.isInFolder) skipReport(opened.head);
       const lines = await options.clients?.batches(opened, isSingleUse);
       if (lines !== undefined) {

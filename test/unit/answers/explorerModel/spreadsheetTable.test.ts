@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdtemp, readdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { parse } from 'csv-parse/sync';
 import {
   formatSpreadsheetClient,
@@ -16,7 +17,7 @@ import { AuditLog } from '../../../../src/log/table/auditLog';
 import { piecesIn } from '../../../fixtures/clientFailures';
 import { clientRecord, connectedLine } from '../../../fixtures/clientLines';
 import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
-import { scriptedLogs } from '../../../fixtures/cluster/scriptedLog';
+import { scriptedLogs, scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { hostileLog, hostileTexts } from '../../../fixtures/hostileTexts';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runOnDisk } from '../../cli/fakeIo';
@@ -139,6 +140,54 @@ describe('a table for a spreadsheet beside its logs @slow', () => {
     const folder = await mkdtemp(path.join(scratch.path, 'logs-'));
     await writeFile(path.join(folder, 'a.csv'), spreadsheetHeader + Object.values(logs)[0]!);
     assert.match((await runOnDisk(['decode', folder])).stdout, /CN_LOGIN/);
+  });
+
+  it('fails an audit of nothing else, and says what it is', async () => {
+    const file = path.join(scratch.path, 'alone.csv');
+    await writeFile(file, spreadsheetHeader + clientRows(lines).join(''));
+    const { code, stderr } = await runOnDisk(['audit', file]);
+    assert.notEqual(code, 0);
+    assert.match(stderr, /it is a table for a spreadsheet(?![^]*checkpoint)/);
+  });
+
+  describe('with something after its first 64 KB', () => {
+    const log = [...scriptedTexts(['1 c 1.1 LOGIN mallory', '2 c 1.1 WRAP_KEY 7']).values()].join(
+      '',
+    );
+    const lengthen = (rows: readonly string[]) => spreadsheetHeader + rows.join('').repeat(1500);
+    const table = lengthen(eventRows(scriptedLogs('1 a 1.1 LOGIN bob')));
+    const inRow = (text: string) => `2026-03-02T08:00:01.000007Z,a,bob,no,"${text}",success,\r\n`;
+
+    async function decode(content: string | Buffer) {
+      const folder = await mkdtemp(path.join(scratch.path, 'logs-'));
+      await writeFile(path.join(folder, 'a.csv'), content);
+      const { stdout, stderr } = await runOnDisk(['decode', folder]);
+      return stdout + stderr;
+    }
+
+    it('is skipped if that is another table, as pandas saves it', async () => {
+      const saved = table.replace(/T(\S{15})Z/g, ' $1+00:00');
+      assert.match(await decode(table + csvByteOrderMark + saved), /skipped: it is a table/);
+    });
+
+    it('gives the events of an appended log', async () => {
+      for (const start of [table, table.trimEnd(), lengthen(clientRows(lines))])
+        assert.match(await decode(start + log), /CN_WRAP_KEY/);
+    });
+
+    const hidden = {
+      'JSON without a line break': table + JSON.stringify({ events: [{ message: log }] }),
+      'events in a cell': table + inRow(log.replaceAll('\n', ' ')),
+      'a line of an event in each row': table + log.split('\n').map(inRow).join(''),
+      'packed events in a cell': table + inRow(gzipSync(log).toString('base64')),
+      'a log in UTF-16': Buffer.concat([Buffer.from(table), Buffer.from(log, 'utf16le')]),
+      'a log after its gzip': Buffer.concat([gzipSync(table), Buffer.from(log)]),
+    };
+    for (const [name, content] of Object.entries(hidden)) {
+      it(`is not skipped if that is ${name}`, async () => {
+        assert.doesNotMatch(await decode(content), /skipped: /);
+      });
+    }
   });
 
   for (const [content, listRows] of Object.entries(tables)) {
