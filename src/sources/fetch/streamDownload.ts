@@ -1,8 +1,8 @@
+import { writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { ScratchFile } from '../files/scratchFile';
-import { copyRange } from '../files/writing/overwriteFile';
 import { assertReplaceable, replaceFile } from '../files/writing/replaceFile';
 import { HumanError } from '../humanError';
 import type { KnownStream } from '../model/logGroup';
@@ -11,6 +11,9 @@ import { allTime } from '../model/timeRange';
 import { OrderedFetch, type RangeRequest } from './orderedFetch';
 
 type DownloadRequest = Omit<RangeRequest, 'streams' | 'range' | 'last'>;
+
+/** Bytes that are copied at a time. Other work, such as Cancel, runs in between. */
+const chunkLength = 1 << 18;
 
 /**
  * Writes a whole stream to a file as raw text, oldest first. The text waits on disk until it is complete.
@@ -27,7 +30,10 @@ export async function downloadToFile(
   try {
     assertReplaceable(file);
     const count = await fetchInto(text, stream, request);
-    await replaceFile(file, (temporary) => copyRange(text.bytes, temporary, 0, text.size));
+    await replaceFile(file, async (temporary) => {
+      await writeFile(temporary, readChunks(text), { signal: request.signal, flush: true });
+      request.signal.throwIfAborted();
+    });
     return count;
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
@@ -35,6 +41,14 @@ export async function downloadToFile(
     throw new HumanError(message, error.remedy, error);
   } finally {
     text.close();
+  }
+}
+
+function* readChunks({ bytes, size }: ScratchFile): Iterable<Uint8Array> {
+  for (let at = 0; at < size; at += chunkLength) {
+    const chunk = new Uint8Array(Math.min(chunkLength, size - at));
+    bytes.fill(chunk, at);
+    yield chunk;
   }
 }
 

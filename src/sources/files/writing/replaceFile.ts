@@ -26,7 +26,7 @@ const refusals: readonly unknown[] = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDE
  */
 export async function replaceFile(
   file: string,
-  fill: (temporary: string) => void,
+  fill: (temporary: string) => Promise<void> | void,
   mayRename: (before: fs.Stats, after: fs.Stats) => boolean = () => true,
 ): Promise<void> {
   let copy: TemporaryPath | undefined;
@@ -35,7 +35,7 @@ export async function replaceFile(
     if (before) fs.accessSync(file, fs.constants.W_OK);
     if (before?.isFile() === false) {
       copy = await lockInTemporaryFolder(crypto.randomUUID());
-      fill(copy.path);
+      await fill(copy.path);
       await overwriteFile(file, copy);
       return;
     }
@@ -46,7 +46,7 @@ export async function replaceFile(
     const beside = await lock(path).catch(ignoreRefusal);
     copy = beside ?? (await lockInTemporaryFolder(`${before?.dev}-${before?.ino}`));
     if (before && beside) copyAccess(before, beside.path);
-    fill(copy.path);
+    await fill(copy.path);
     const isInPlace =
       before && (!beside || isMounted(path) || !mayRename(before, fs.statSync(copy.path)));
     if (!isInPlace && (await renameFile(copy.path, path).then(() => true, ignoreRefusal)))

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { existsSync, statSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { downloadToFile } from '../../../../src/sources/fetch/streamDownload';
 import { HumanError } from '../../../../src/sources/humanError';
 import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
@@ -56,6 +58,26 @@ describe('downloading a stream', () => {
     };
     await assert.rejects(download(abort), { name: 'AbortError' });
     await assertFolderHolds('earlier');
+  });
+
+  describe('that is long @slow', () => {
+    const many = labEntries(Date.UTC(2026, 0, 1), 5000);
+    beforeEach(() => (source = new MemorySource(many, 1000)));
+
+    it('writes all of it', async () => {
+      await download();
+      await assertFolderHolds(many.map(({ message }) => `${message.trimEnd()}\n\n`).join(''));
+    });
+
+    it('can still be cancelled while the file is written', async () => {
+      const abort = new AbortController();
+      const rejection = assert.rejects(download(abort), { name: 'AbortError' });
+      while (!existsSync(`${file}.cloudhsm-lock`) && statSync(file).size === 'earlier'.length)
+        await setImmediate();
+      abort.abort();
+      await rejection;
+      await assertFolderHolds('earlier');
+    });
   });
 
   it('keeps the file if the stream is empty', async () => {
