@@ -72,6 +72,8 @@ export interface PageNote {
 
 /** What the result covers. Always shown. */
 export interface Coverage {
+  /** The cluster's name with its id, if it has a `Name` tag. */
+  readonly cluster?: string;
   /** `79 of 96 events` */
   readonly count: string;
   readonly shown: number;

@@ -25,10 +25,7 @@ export function addLoadingStatus(
   const hasClients = (loaded.clients ?? []).length > 0;
   const coverage = { ...overview.coverage, notes: [...overview.coverage.notes, ...notes] };
   const cluster = source.identify?.();
-  if (cluster?.nameTag !== undefined) {
-    const title = formatNamedCluster(cluster);
-    coverage.notes.push({ ...plainNote(title), title, isBrief: true });
-  }
+  if (cluster?.nameTag !== undefined) coverage.cluster = formatNamedCluster(cluster);
   const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
   if (hasClients && !hasEvents && !isReading && !loader.canFetch)
     coverage.notes.push(plainNote(l10n.t('Not linked to a cluster'), add));

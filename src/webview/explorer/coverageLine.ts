@@ -8,7 +8,7 @@ export class CoverageLine {
 
   constructor(private readonly host: LinkHost) {}
 
-  show({ count, notes, progressText, isReading }: Coverage): void {
+  show({ cluster, count, notes, progressText, isReading }: Coverage): void {
     const brief = notes.filter(({ isBrief }) => isBrief).map((note) => this.renderItem(note));
     const remarks = notes.filter(({ isBrief }) => !isBrief).map((note) => this.renderItem(note));
     const progress =
@@ -17,6 +17,8 @@ export class CoverageLine {
         : [element('span', { class: 'progressText' }, progressText)];
     this.root.classList.toggle('isReading', isReading);
     this.root.replaceChildren(
+      // Outside the summary, which a small window cuts short.
+      ...(cluster === undefined ? [] : [element('div', { class: 'clusterName' }, cluster)]),
       element('div', { class: 'summary' }, element('strong', {}, count), ...brief, ...progress),
       ...(remarks.length === 0 ? [] : [element('div', { class: 'remarks' }, ...remarks)]),
     );

@@ -101,12 +101,21 @@ describe('a cluster with a Name tag', () => {
     await window().expandTreeRow(cluster);
     await rowMenu(window(), stream, 'Show Live Events');
     await until('the live tail is open', () => endpoint.live.count === 1);
-    await explorer.waitForCoverage(/^600 events.*production \(cluster-abcdefghij2\)/);
+    await explorer.waitForCoverage(/^production \(cluster-abcdefghij2\)\s*600 events/);
     await window().runCommand('CloudHSM: Export Events…');
     await window().pick('Table for a spreadsheet');
     const rows = (await save(`${stream}-table.csv`)).trimEnd().split('\r\n');
     assert.equal(rows.length, 601);
     assert.ok(rows[1]?.endsWith(`Z,${stream},app,no,Logged in,success,CN_LOGIN`), rows[1]);
+    await window().page.setViewportSize({ width: 683, height: 384 });
+    const name = explorer.page.getByText(named);
+    await until('a small window shows the whole id', async () => {
+      const box = await explorer.page.locator('.tabBar').boundingBox();
+      if (box === null || box.width > 683) return false;
+      return name.evaluate(
+        (one: { scrollWidth: number; clientWidth: number }) => one.scrollWidth <= one.clientWidth,
+      );
+    });
   });
 
   it('says that a cancelled download of its stream saved nothing', async () => {
