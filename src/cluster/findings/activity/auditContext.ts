@@ -195,7 +195,7 @@ export class AuditContext {
     const { facts, thresholds } = this;
     const { readAtUsecs = -Infinity } = this.input;
     return Math.max(
-      Math.min(facts.endUsecs, facts.unreadFromUsecs),
+      facts.readUntilUsecs,
       Math.min(facts.toUsecs - 1, readAtUsecs - thresholds.deliveryDelay),
     );
   }

@@ -72,7 +72,7 @@ export class RecordFacts {
   readonly expiredUntilUsecs: number;
   /** Maps each failed command or refused login to its events on all HSMs. */
   private failures: ReadonlyMap<EventRef, readonly EventRef[]> | undefined;
-  private cachedCompleteSince: number | undefined;
+  private readonly cachedCompleteSince = new Map<number, number>();
   private readonly results = new Map<unknown, unknown>();
   private officers: readonly UserEntry[] | undefined;
   private lastLogins: ReadonlyMap<string, Login> | undefined;
@@ -296,7 +296,21 @@ export class RecordFacts {
    * so a gap hides none while another HSM's log is complete.
    */
   get completeSinceUsecs(): number {
-    if (this.cachedCompleteSince !== undefined) return this.cachedCompleteSince;
+    return this.completeSinceUsecsAt(Infinity);
+  }
+
+  /** Like `completeSinceUsecs`, for a statement about a time. Unread times that follow it do not count. */
+  completeSinceUsecsAt(timeUsecs: number): number {
+    const until = timeUsecs <= this.unreadFromUsecs ? this.unreadFromUsecs : Infinity;
+    return getOrAdd(this.cachedCompleteSince, until, () => this.findCompleteSince(until));
+  }
+
+  /** The time up to which silences are measured in the events, Unix µs. */
+  get readUntilUsecs(): number {
+    return Math.min(this.endUsecs, this.unreadFromUsecs);
+  }
+
+  private findCompleteSince(untilUsecs: number): number {
     const { record, endUsecs } = this;
     const isCovered = ({ from, to }: HsmGap): boolean =>
       record.hsms.some(
@@ -305,10 +319,10 @@ export class RecordFacts {
           hsm.lastUsecs + copyDelayUsecs >= to &&
           this.gapsBetween(from, Math.min(to, endUsecs), hsm.name).length === 0,
       );
-    const last = record.gaps.findLast((gap) => gap.from <= endUsecs && !isCovered(gap));
-    return (this.cachedCompleteSince = record.isMixed
-      ? endUsecs
-      : Math.min(endUsecs, last?.to ?? -Infinity));
+    const last = record.gaps.findLast(
+      (gap) => gap.from <= endUsecs && gap.to <= untilUsecs && !isCovered(gap),
+    );
+    return record.isMixed ? endUsecs : Math.min(endUsecs, last?.to ?? -Infinity);
   }
 
   /** Whether the log shows every user: it is complete from the cluster's initialisation on. */

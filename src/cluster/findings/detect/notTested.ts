@@ -58,7 +58,11 @@ function explainColumn(
     case 'silence':
       return (
         explainLack(facts, 'separate HSMs', 'whole log') ??
-        lengthReason(least, endUsecs - Math.max(facts.firstUsecs, facts.completeSinceUsecs))
+        lengthReason(
+          least,
+          facts.readUntilUsecs -
+            Math.max(facts.firstUsecs, facts.completeSinceUsecsAt(facts.readUntilUsecs)),
+        )
       );
     case 'officers':
       return explainLack(facts, 'separate HSMs', 'whole log', 'first day');

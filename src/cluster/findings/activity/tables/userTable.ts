@@ -151,7 +151,8 @@ class UserRow implements FactRow<Columns> {
 
   /** How long the user has certainly been inactive, in µs. */
   private get silence(): number {
-    return this.timeUsecs - Math.max(this.lastSeen.time, this.facts.completeSinceUsecs);
+    const end = this.facts.readUntilUsecs;
+    return Math.max(0, end - Math.max(this.lastSeen.time, this.facts.completeSinceUsecsAt(end)));
   }
 
   value(column: Columns): FactValue {

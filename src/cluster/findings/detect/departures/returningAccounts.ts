@@ -76,7 +76,8 @@ function* findReturns(logins: Activity, context: AuditContext): DetectorRun<Dete
       .filter(({ firstUsecs }) => firstUsecs < time)
       .map((one) => one.usecsAt(one.indexAt(time) - 1));
     const stayed = older < time || at === 0 ? older : left;
-    return time - Math.max(left, stayed, ...worked, facts.completeSinceUsecs, created);
+    const end = Math.min(time, facts.unreadFromUsecs);
+    return end - Math.max(left, stayed, ...worked, facts.completeSinceUsecsAt(end), created);
   };
   yield* eachInSteps(times.length, (at) => {
     const time = times[at] ?? 0;

@@ -83,11 +83,12 @@ export const deletedUserLogins: Detector<LoginRow> = {
       const creations = entries.flatMap(({ created }) => created?.timeUsecs ?? []);
       let next = 0;
       for (const { ended } of entries) {
-        if (ended === undefined || ended.timeUsecs < facts.completeSinceUsecs) continue;
+        if (ended === undefined) continue;
         while ((creations[next] ?? Infinity) < ended.timeUsecs) next++;
         const login = logins.loginAfter(ended.timeUsecs + copyDelayUsecs);
         if (
           login === undefined ||
+          ended.timeUsecs < facts.completeSinceUsecsAt(login.timeUsecs) ||
           login.timeUsecs + copyDelayUsecs >= (creations[next] ?? Infinity)
         )
           continue;
