@@ -113,6 +113,11 @@ export function locateInSource(
   return isOnDisk === true ? { line, offset, length: table.end(row) - offset } : { line };
 }
 
+/** Whether a log was fetched. One that comes from the window's cache alone has no ARN. */
+export function isFromLogGroup({ arn, unread }: NamedLog): boolean {
+  return (arn ?? unread) !== undefined;
+}
+
 /** Adapts a log as input for a record. */
 export function toRecordLog(log: NamedLog, number: number): RecordLog {
   const [cluster = log.cluster] = log.clusters ?? [];
@@ -120,7 +125,7 @@ export function toRecordLog(log: NamedLog, number: number): RecordLog {
     table: log.log.table,
     name: logName(log) ?? `#${number}`,
     fileName: log.input?.isFile === false ? undefined : log.fileName,
-    isFetched: log.name !== undefined && (log.arn ?? log.unread) !== undefined,
+    isFetched: log.name !== undefined && isFromLogGroup(log),
     cluster,
     nowUsecs: msToUsecs(Math.max(Date.now(), log.readAtMs ?? 0) + dayMs),
     ...(log.expired && { expired: log.expired }),

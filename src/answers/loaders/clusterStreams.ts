@@ -50,7 +50,8 @@ export class ClusterStreams {
   /** While the events are from the cache: the time up to which it has every stream without a hole, Unix ms. */
   get cachedUntilMs(): number | undefined {
     const [first] = this.isFromCache ? this.unread() : [];
-    return first !== undefined && first.from > 0 ? first.from : undefined;
+    // A hole before the oldest event leaves nothing that is complete.
+    return first && first.from > (this.logs.oldest?.timeMs ?? Infinity) ? first.from : undefined;
   }
 
   get all(): readonly StreamProgress[] {

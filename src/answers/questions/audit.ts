@@ -18,7 +18,7 @@ import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { EventBatch } from '../input/eventBatch';
 import { findStrayFaults } from '../input/eventTraces';
 import type { LogSet } from '../logSet/logSet';
-import type { NamedLog } from '../input/namedLog';
+import { isFromLogGroup, type NamedLog } from '../input/namedLog';
 import { faultOfNote } from '../input/note';
 import { findDifferingCopies, findRepeatedLogs } from './differingCopies';
 import { RecordMatches } from './recordMatches';
@@ -82,18 +82,17 @@ export function* auditLogs(
 export function* collectInputFaults(set: LogSet): Steps<readonly Fault[]> {
   const lists = new Set(set.logs.map(({ input }) => input?.faults ?? []));
   // A log that the editor has indexed has no `input`, so its stray text is looked for here.
-  const strays = set.logs.flatMap(
-    ({ input, log, name: stream, fileName: file, arn, dayStartsUsecs }) => {
-      if (input !== undefined) return [];
-      const part = createRawPart(log, new TextBytes(log.content), log.content.length, {
-        record: 0,
-      });
-      const found = findStrayFaults(new EventBatch(part, { stream, file }), arn !== undefined);
-      return found.flatMap(
-        (one) => dayStartsUsecs?.map((timeUsecs) => ({ ...one, timeUsecs })) ?? one,
-      );
-    },
-  );
+  const strays = set.logs.flatMap((named) => {
+    const { input, log, name: stream, fileName: file, dayStartsUsecs } = named;
+    if (input !== undefined) return [];
+    const part = createRawPart(log, new TextBytes(log.content), log.content.length, {
+      record: 0,
+    });
+    const found = findStrayFaults(new EventBatch(part, { stream, file }), isFromLogGroup(named));
+    return found.flatMap(
+      (one) => dayStartsUsecs?.map((timeUsecs) => ({ ...one, timeUsecs })) ?? one,
+    );
+  });
   const noted = (yield* set.recordNotes()).flatMap((note) => faultOfNote(note) ?? []);
   const copies = [...findRepeatedLogs(set), ...(yield* findDifferingCopies(set))];
   return [...lists, strays, noted, findMaskingFaults(set), copies].flat();

@@ -9,7 +9,7 @@ import type { Steps } from '../../log/collections/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import type { LogSet } from '../logSet/logSet';
-import { streamOfRow } from '../input/namedLog';
+import { isFromLogGroup, streamOfRow } from '../input/namedLog';
 
 interface Copy {
   readonly log: AuditLog;
@@ -55,7 +55,7 @@ export function findRepeatedLogs({ logs }: LogSet): readonly Fault[] {
   const owners = new Map<string, string>();
   return logs.flatMap((named): Fault | [] => {
     const { table } = named.log;
-    for (const row of table.length > 1 && !named.arn ? [0, table.length - 1] : []) {
+    for (const row of table.length > 1 && !isFromLogGroup(named) ? [0, table.length - 1] : []) {
       const hsm = hsmIdIn(streamOfRow(named, row) ?? '');
       if (hsm === undefined || Number.isNaN(table.timeUsecs(row))) continue;
       const event = [

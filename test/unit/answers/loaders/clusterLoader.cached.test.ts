@@ -4,8 +4,9 @@ import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog
 import { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
 import { ClusterLoader, type ClusterMemory } from '../../../../src/answers/loaders/clusterLoader';
 import type { LoadedLogs } from '../../../../src/answers/loaders/logLoader';
+import { readUserRows } from '../../../../src/cluster/findings/activity/tables/userTable';
 import { atOnce } from '../../../../src/log/collections/slices';
-import { dayMs, minuteMs, msToUsecs } from '../../../../src/log/time/units';
+import { dayMs, minuteMs, type MsRange, msToUsecs } from '../../../../src/log/time/units';
 import { systemClock } from '../../../../src/sources/clock';
 import { RangeReader } from '../../../../src/sources/fetch/rangeReader';
 import { HumanError } from '../../../../src/sources/humanError';
@@ -93,6 +94,22 @@ describe('a cached cluster that AWS refuses to read @slow', () => {
     };
   }
 
+  /** Caches some times of each stream, and audits them while AWS refuses. */
+  async function auditCached(rangesOf: (name: string) => readonly MsRange[]) {
+    memory = { streams: listed.map(({ name }) => name) };
+    const fetcher = await createFetcher();
+    for (const one of listed) {
+      for (const range of rangesOf(one.name)) {
+        const events = eventsOf(one.name, range.from).filter(
+          ({ timestamp }) => timestamp < range.to,
+        );
+        await fetcher.keep(one, { events, range }, nowMs);
+      }
+    }
+    refused = 'everything';
+    return audit();
+  }
+
   for (const what of ['everything', 'events'] as const) {
     it(`has the same incidents days later, and says until when it is complete (${what} refused)`, async () => {
       const before = await audit();
@@ -137,6 +154,59 @@ describe('a cached cluster that AWS refuses to read @slow', () => {
     });
   }
 
+  it('is complete until its last reading, although a stream ended weeks before', async () => {
+    const loader = createLoader();
+    for (nowMs of [endMs - 20 * dayMs, endMs]) await audit(loader);
+    [nowMs, refused] = [endMs + dayMs, 'everything'];
+    assert.equal((await audit()).verdict.context.nowUsecs, msToUsecs(endMs));
+  });
+
+  it('does not take unread weeks for the silence of an account', async () => {
+    const { verdict } = await auditCached((name) => [
+      { from: 0, to: name === 'hsm-c2pmvg5lsoa' ? endOfTimeMs : endMs - 40 * dayMs },
+    ]);
+    assert.equal(verdict.isPart, false);
+    assert.doesNotMatch(
+      verdict.findings.map(({ sentence }) => sentence).join(),
+      /of silence|first time in/,
+    );
+  });
+
+  it('measures the silence of users alike with and without a later hole', async () => {
+    const complete = { from: 0, to: endMs - 9 * dayMs };
+    const silenceWith = async (...ranges: MsRange[]) => {
+      const { verdict } = await auditCached(() => ranges);
+      const rows = [...readUserRows(verdict.facts)];
+      return Math.max(...rows.map((row) => Number(row?.value('silence') ?? 0)));
+    };
+    const without = await silenceWith(complete);
+    assert.ok(without > msToUsecs(20 * dayMs));
+    const withHole = await silenceWith({ from: endMs - 4 * dayMs, to: endMs - 3 * dayMs });
+    assert.ok(Math.abs(withHole - without) < msToUsecs(dayMs), `${withHole} and ${without}`);
+  });
+
+  it("still finds text that no HSM wrote in the cluster's own stream", async () => {
+    await audit();
+    const own = listed.find(({ name }) => name.startsWith('cluster-'))!;
+    const events = [{ timestamp: endMs - 60 * dayMs, message: 'Nothing to see here' }];
+    const range = { from: 0, to: endMs - 59 * dayMs };
+    await (await createFetcher()).keep(own, { events, range }, nowMs + 1);
+    refused = 'everything';
+    const { faults } = (await audit()).verdict.facts;
+    assert.deepEqual(
+      faults.map(({ kind }) => kind),
+      ['stray-text'],
+    );
+  });
+
+  it('stays a partial log if it has a hole before its oldest event', async () => {
+    const { verdict } = await auditCached(() => [
+      { from: 0, to: endMs - 900 * dayMs },
+      { from: endMs - 9 * dayMs, to: endOfTimeMs },
+    ]);
+    assert.ok(verdict.isPart);
+  });
+
   it('stays a partial log if a listed stream is not cached', async () => {
     await audit();
     memory = { streams: [...memory.streams!, 'hsm-uncachedaaa'] };
@@ -145,13 +215,9 @@ describe('a cached cluster that AWS refuses to read @slow', () => {
   });
 
   it('stays a partial log if only its newest events are cached', async () => {
-    memory = { streams: listed.map(({ name }) => name) };
-    const range = { from: endMs - 9 * dayMs, to: endOfTimeMs };
-    const fetcher = await createFetcher();
-    for (const one of listed)
-      await fetcher.keep(one, { events: eventsOf(one.name, range.from), range }, nowMs);
-    refused = 'everything';
-    const { verdict, notes } = await audit();
+    const { verdict, notes } = await auditCached(() => [
+      { from: endMs - 9 * dayMs, to: endOfTimeMs },
+    ]);
     assert.ok(verdict.isPart);
     assert.match(notes.join(), /^Not read: before .*; since /);
   });
