@@ -31,6 +31,7 @@ export function renderEventTable(
   };
   let visibleCount = Math.min(rowsAtOnce, rows.length);
   const captionText = (): string => {
+    if (rows.length === 1) return strings.oneEvent;
     const count = formatPageCount(rows.length);
     return rows.length > visibleCount
       ? fillPlaceholders(strings.newestEvents, count, formatPageCount(visibleCount))

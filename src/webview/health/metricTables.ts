@@ -75,7 +75,10 @@ function allPoints(
   const rows = [...timesSeconds.keys()].filter((at) =>
     series.some(({ values }) => typeof values[at] === 'number'),
   );
-  const name = fillPlaceholders(strings.allPoints, formatPageCount(rows.length));
+  const name =
+    rows.length === 1
+      ? strings.allPointsOfOneTime
+      : fillPlaceholders(strings.allPoints, formatPageCount(rows.length));
   const details = element('details', {}, element('summary', {}, name));
   details.addEventListener('toggle', () => {
     if (details.querySelector('table') !== null) return;
