@@ -35,8 +35,13 @@ export function describeLive(
   const failure = isFollowing ? tail?.trouble : error;
   const cause = failure?.summary?.cause ?? l10n.t('Cannot read the log');
   if (!isFollowing) {
+    // Try Again in another tab repeats this tab's fetch, but does not restart Live.
+    if (failure === undefined) {
+      const text = `$(warning) ${l10n.t('Live stopped: {0}', name)}`;
+      return { text, tooltip: l10n.t('Open the tab and click Live to continue.'), tone: 'warning' };
+    }
     const text = `$(error) ${l10n.t('Live stopped: {0} · {1}', name, cause)}`;
-    return { text, tooltip: printable(failure?.message ?? cause, 400), tone: 'error' };
+    return { text, tooltip: printable(failure.message, 400), tone: 'error' };
   }
   if (failure !== undefined) {
     const text = `$(warning) ${l10n.t('Live interrupted: {0} · {1}', name, cause)}`;

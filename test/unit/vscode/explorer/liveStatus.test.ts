@@ -44,6 +44,11 @@ describe('the status bar item of a hidden Live tab', () => {
     );
   });
 
+  it('names no cause once the log can be read again', () => {
+    const status = describeLive('prod', 'on', { isFollowing: false, error: undefined, loaded: {} });
+    assert.equal(status?.text, '$(warning) Live stopped: prod');
+  });
+
   it('is absent for a restored tab that works', () => {
     assert.equal(describeLive('prod', 'restored', following('polling')), undefined);
   });
