@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { CloudWatchSource } from '../../../../../src/sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from '../../../../../src/sources/cloudwatch/credentials/mfaSessions';
 import { HumanError } from '../../../../../src/sources/humanError';
+import { ConnectionRetries } from '../../../../../src/vscode/platform/connectionRetries';
 import { type Endpoint, startEndpoint } from '../../../../endpoint/server';
 import { listedItems } from '../../../../fixtures/listedItems';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
@@ -152,6 +153,34 @@ describe('a profile that asks for MFA', () => {
     await listedItems(other.clusters());
     await listedItems(source('eu-west-1', mfa).clusters());
     assert.equal(prompts.length, 2);
+  });
+
+  it('prompts once for each Try Again, which repeats other requests only after a sign-in @slow', async () => {
+    const retries = new ConnectionRetries();
+    let code: string | undefined;
+    const mfa = new MfaSessions((profile) => {
+      prompts.push(profile);
+      return Promise.resolve(code);
+    });
+    const prod = new CloudWatchSource(
+      { name: 'prod', region: 'us-east-1', profile: 'auditor', endpoint: endpoint.url },
+      { mfa, watchRequest: (name) => retries.watchRequest(name) },
+    );
+    const health = await prod.health();
+    const askTwoServices = () => [listedItems(prod.clusters()), listedItems(health.allFacts())];
+    const repeated: Promise<unknown>[] = [];
+    retries.onRetry(() => repeated.push(...askTwoServices()));
+    const tryAgain = async (typed: string | undefined) => {
+      [code, acceptsCode, prompts.length] = [typed, typed === '123456', 0];
+      mfa.allowPrompts();
+      retries.request('prod');
+      await Promise.allSettled(askTwoServices());
+      await Promise.all(repeated);
+      return { prompts: prompts.length, repeated: repeated.length };
+    };
+    assert.deepEqual(await tryAgain(undefined), { prompts: 1, repeated: 0 }, 'dismissed');
+    assert.deepEqual(await tryAgain('000000'), { prompts: 1, repeated: 0 }, 'rejected');
+    assert.deepEqual(await tryAgain('123456'), { prompts: 1, repeated: 2 }, 'accepted');
   });
 
   it('does not affect a profile without MFA', async () => {
