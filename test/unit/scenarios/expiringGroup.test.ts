@@ -265,7 +265,7 @@ describe('a log group whose events expire between runs', () => {
   const denyRetention = ({ endpoint }: Model) =>
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
 
-  it('keeps the last known retention if it cannot be read and no cached event has vanished early', () =>
+  it('keeps the last known retention if it cannot be read and no cached event has vanished early @slow', () =>
     withModel(7, async (model, folder) => {
       for (const night of [1, 2, 3]) {
         for (const _ of [1, 2, 3, 4]) model.passDay({ place: 0, does: 'idles' });

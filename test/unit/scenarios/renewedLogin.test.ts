@@ -117,7 +117,7 @@ describe('when a login expires and is renewed', () => {
     );
   });
 
-  it('a search reports what it missed, and finds everything the next time', async () => {
+  it('a search reports what it missed, and finds everything the next time @slow', async () => {
     const range = { from: startMs, to: startMs + 300 * secondMs };
     const request = { cluster, query: { text: 'event' }, range };
     const { signal } = new AbortController();

@@ -5,7 +5,7 @@ import { scriptedLogs } from '../../../fixtures/cluster/scriptedLog';
 import { numberedEvents } from '../../../fixtures/clusterTab';
 
 describe('the completions of a search', () => {
-  it('count with the rest of the search, and list those that find nothing last', () => {
+  it('count with the rest of the search, and list those that find nothing last @slow', () => {
     const model = exploredCluster(partialRollout());
     const { items } = model.suggest('failed user:', 12);
     const shown = items.map(({ label, detail }) => `${label} ${detail}`);

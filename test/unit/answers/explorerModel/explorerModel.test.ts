@@ -126,7 +126,7 @@ describe('the explorer', () => {
     }
   });
 
-  it('labels a chart of any length with four to nine times', () => {
+  it('labels a chart of any length with four to nine times @slow', () => {
     const model = emptyExplorer(smallCluster());
     for (let seconds = 10; seconds < 10 * 365 * 86_400; seconds = Math.round(seconds * 1.5)) {
       const times = [someTimeUsecs, someTimeUsecs + BigInt(seconds) * 1_000_000n];
@@ -331,7 +331,7 @@ describe('a row of the explorer', () => {
     }
   });
 
-  it('shows its events when expanded, and hides them when collapsed', () => {
+  it('shows its events when expanded, and hides them when collapsed @slow', () => {
     const model = exploredCluster(clusterStory());
     const { lines } = model.overview;
     const line = linesOf(model).findIndex((one) => one.kind === 'event' && one.fold === 'closed');
@@ -342,7 +342,7 @@ describe('a row of the explorer', () => {
     assert.equal(model.fold(line, false).lines, lines);
   });
 
-  it('shows the same events as the text view and the exports, even if logs overlap', () => {
+  it('shows the same events as the text view and the exports, even if logs overlap @slow', () => {
     const cluster = clusterStory();
     const once = recordLogs(cluster.events).map(({ log, name }) => ({ log, name }));
     const logs = [...once, once[0]!];
@@ -371,7 +371,7 @@ describe('a row of the explorer', () => {
     }
   });
 
-  it('steps through the rows with failures without skipping any', () => {
+  it('steps through the rows with failures without skipping any @slow', () => {
     const model = exploredCluster(clusterStory());
     const failed = linesOf(model).flatMap((line, index) =>
       line.kind === 'event' && line.isFailed ? index : [],

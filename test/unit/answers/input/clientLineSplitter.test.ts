@@ -52,7 +52,7 @@ describe('client logs in CloudWatch', () => {
       { identify: () => undefined },
     );
 
-  it('take the CloudWatch timestamp if a line has no time of its own', async () => {
+  it('take the CloudWatch timestamp if a line has no time of its own @slow', async () => {
     const { stdout } = await run('fetch', group, '--format', 'ndjson');
     assert.match(stdout, /"time":"[^"]+","message":"START"/);
   });

@@ -102,7 +102,7 @@ describe('a download', () => {
       table: `${rule}\n|${title}|\n+${rule}+\n|  Code   |  ${Code}  |\n|  Message|  ${Message}   |\n+${rule}+`,
     };
     for (const [format, error] of Object.entries(errors)) {
-      it(`is incomplete with the error ${Code} as ${format}, until another file continues it`, async () => {
+      it(`is incomplete with the error ${Code} as ${format}, until another file continues it @slow`, async () => {
         for (const start of [textPage(saved), filterPage(saved)]) {
           const files = { first: `${start}\n${error}\n` };
           await assertAudit(files, false);
@@ -113,7 +113,7 @@ describe('a download', () => {
     }
   }
 
-  it('is incomplete with a next-page token, whatever the letter case of its key', async () => {
+  it('is incomplete with a next-page token, whatever the letter case of its key @slow', async () => {
     for (const rename of [
       (key: string) => key.replace(/\w/, (letter) => letter.toUpperCase()),
       (key: string) => key.toUpperCase(),

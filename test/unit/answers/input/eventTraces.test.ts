@@ -39,7 +39,7 @@ describe('text without a readable event', () => {
   for (const [name, text] of Object.entries(harmless))
     it(`hides no events if it is ${name}`, () => assert.equal(mayHideEvents(text), false));
 
-  it('may hide events behind the header of a picture, or behind megabytes of other text', () => {
+  it('may hide events behind the header of a picture, or behind megabytes of other text @slow', () => {
     for (const head of ['GIF89a', 'word '.repeat(5e5)])
       assert.equal(mayHideEvents(`${head}\n${suspect['fields in another syntax']}`), true);
   });

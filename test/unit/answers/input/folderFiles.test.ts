@@ -39,7 +39,7 @@ describe('a binary file beside the logs', () => {
     ],
   };
   for (const [name, parts] of Object.entries(harmless)) {
-    it(`is skipped if it is ${name}`, async () => {
+    it(`is skipped if it is ${name} @slow`, async () => {
       const folder = await folderWith(parts);
       for (const command of ['checkpoint', 'decode']) {
         const { code, stderr } = await runOnDisk([command, folder]);

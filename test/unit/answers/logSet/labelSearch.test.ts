@@ -93,7 +93,7 @@ describe('a search for a label', () => {
     }
   });
 
-  it('does not match an earlier key with the same handle in state --at', async () => {
+  it('does not match an earlier key with the same handle in state --at @slow', async () => {
     const { stdout } = await run('decode', '--format', 'ndjson', '--where', 'key:7');
     const at = /"time":"([^"]+)"/.exec(stdout)?.[1] ?? '';
     const handles = async (search: string) =>

@@ -75,21 +75,21 @@ describe('the first page of a report on the sample', () => {
     checkpoint = await checkpointOf(sample);
   });
 
-  it('says that the incident it names is the first of several', async () => {
+  it('says that the incident it names is the first of several @slow', async () => {
     assert.match(
       await firstPage(sample, ['--period', '2026-Q1']),
       / are open \(\d high, \d medium\)\.\*\* The first: \w+ /,
     );
   });
 
-  it('has one sentence on the assumptions, and leaves their counts to the appendix', async () => {
+  it('has one sentence on the assumptions, and leaves their counts to the appendix @slow', async () => {
     const [page = '', ...rest] = (await report(sample)).split('\n## ');
     assert.match(page, /rest on assumptions .* not been tried on a live cluster/);
     assert.doesNotMatch(page, /confirms|contradicts/);
     assert.match(rest.find((one) => one.startsWith('Appendix B')) ?? '', /confirms \d+ of the/);
   });
 
-  it('names an assumption that the log contradicts', async () => {
+  it('names an assumption that the log contradicts @slow', async () => {
     const isKept = (time: number): boolean => Math.floor(time) % 7 > 0;
     assert.match(
       await firstPage(filterSample(isKept)),
@@ -97,7 +97,7 @@ describe('the first page of a report on the sample', () => {
     );
   });
 
-  it('leaves out certificate events, so that its figures agree', async () => {
+  it('leaves out certificate events, so that its figures agree @slow', async () => {
     const text = await firstPage(sample, [], checkpoint);
     const [, unchangedCount] = /(\d+) events \(2 March – 17 April\) are unch/.exec(text) ?? [];
     assert.match(text, new RegExp(` ${unchangedCount} events from 3 HSMs`));
@@ -134,7 +134,7 @@ describe('the first page of a report on the sample', () => {
     );
   });
 
-  it('does not call a period verified if the checkpoint ends before it', async () => {
+  it('does not call a period verified if the checkpoint ends before it @slow', async () => {
     const early = await checkpointOf(filterSample((time) => time < Date.parse('2026-03-09')));
     assert.match(
       await firstPage(sample, ['--since', '2026-04-01'], early),
@@ -142,7 +142,7 @@ describe('the first page of a report on the sample', () => {
     );
   });
 
-  it('accepts a named --period, and states above the signature what is attested', async () => {
+  it('accepts a named --period, and states above the signature what is attested @slow', async () => {
     const march = await firstPage(sample, ['--period', '2026-03']);
     assert.equal(
       march,
@@ -204,7 +204,7 @@ describe('the first page of a report on the sample', () => {
     );
   });
 
-  it('does not call a log complete if its beginning is missing', async () => {
+  it('does not call a log complete if its beginning is missing @slow', async () => {
     assert.match(
       await firstPage(late, [], await checkpointOf(late)),
       /The log has no gaps:.*\n\n\*\*This period is verified/,
@@ -315,7 +315,7 @@ describe('the first page of a report on the sample', () => {
     assert.match(await report({ [oldest]: text }), /^\| 7 .*\| No HSM left \|$/m);
   });
 
-  it('lists fewer incidents beside a long verdict, to keep room for the signature', async () => {
+  it('lists fewer incidents beside a long verdict, to keep room for the signature @slow', async () => {
     const logs = Object.fromEntries(
       Object.entries(sample).map(([file, text]) => [
         file,
@@ -333,7 +333,7 @@ describe('the first page of a report on the sample', () => {
     assert.match(await firstPage(silent), /The first: hsm-a4tzqk7wnme has been silent for/);
   });
 
-  it('does not count HSMs that it cannot tell apart', async () => {
+  it('does not count HSMs that it cannot tell apart @slow', async () => {
     const all = Object.values(filterSample(() => true)).join('');
     assert.match(await firstPage({ '-': all }), /\*\*Completeness\.\*\* \d+ events from 3 HSMs/);
     // Only the start of the session handles differs between the HSMs.

@@ -93,7 +93,7 @@ describe('the audit of a KMS key store', () => {
       assert.match(stdout, /00a",[^}]*"labelInferred": ?true/);
     });
 
-    it('marks the KMS key names as inferred in every command', async () => {
+    it('marks the KMS key names as inferred in every command @slow', async () => {
       const trail = write('trail', JSON.stringify(lookupResponse));
       for (const command of ['state', 'decode', 'count --by=key', 'life --key=00000002-0000']) {
         const { stdout } = await runOnDisk([...command.split(' '), logs, trail]);

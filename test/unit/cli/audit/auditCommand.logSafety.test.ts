@@ -163,7 +163,7 @@ describe('the audit of a log group’s protection', () => {
     assert.equal(code, 1);
   });
 
-  it('exits with 1 for a retention of less than a month, even without access to CloudTrail', async () => {
+  it('exits with 1 for a retention of less than a month, even without access to CloudTrail @slow', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     Object.assign(endpoint.store.group(logGroup), { retentionInDays: 1 });
     const { code, findings } = await auditSafety();

@@ -39,7 +39,7 @@ describe('the first page of a report', () => {
   const withGap = { ...story, [first]: events.toSpliced(30, 4).join('') };
   const cut = { ...story, [first]: events.slice(0, -3).join('') };
 
-  it('says that a log without a checkpoint was not verified, and counts its gaps', async () => {
+  it('says that a log without a checkpoint was not verified, and counts its gaps @slow', async () => {
     assert.match(
       firstPage(await report('md', story)),
       /\*\*The log has no gaps:.*\n\n\*\*This period was not verified:/,
@@ -55,7 +55,7 @@ describe('the first page of a report', () => {
     );
   });
 
-  it('gives the result of the checkpoint comparison, and what it proves', async () => {
+  it('gives the result of the checkpoint comparison, and what it proves @slow', async () => {
     const page = firstPage(await report('md', story, checkpoint));
     assert.match(
       page,
@@ -88,7 +88,7 @@ describe('the first page of a report', () => {
 });
 
 describe('the body of a report', () => {
-  it('has the same sections in the same order in HTML and Markdown', async () => {
+  it('has the same sections in the same order in HTML and Markdown @slow', async () => {
     const html = (await report('html', story)).split('class="sign"')[1] ?? '';
     const titles = [...html.matchAll(/<h2>(.*?)<\/h2>/g)].map(([, title]) => title);
     assert.deepEqual(titles.slice(0, 6), [
@@ -123,7 +123,7 @@ describe('the body of a report', () => {
     assert.deepEqual([...new Set(adminRows.map(({ role }) => role))], ['crypto officer']);
   });
 
-  it('lists backups, restores and changes of attributes', async () => {
+  it('lists backups, restores and changes of attributes @slow', async () => {
     const { hsms } = play((cluster) =>
       writeCommand(cluster, { name: 'CN_MODIFY_OBJECT', code: 0x7e0e }, 7),
     );

@@ -126,7 +126,7 @@ describe('the report of an audit', () => {
     );
   });
 
-  it('includes every cited event verbatim, with its file and line', async () => {
+  it('includes every cited event verbatim, with its file and line @slow', async () => {
     const { evidence, ...tables } = await report();
     const numbers = new Set(evidence.map(({ event }) => event));
     for (const rows of Object.values(tables)) {
@@ -437,7 +437,7 @@ describe('hostile names in the report of an audit', () => {
   });
 });
 
-it('the report of an audit gives its times in UTC', async () => {
+it('the report of an audit gives its times in UTC @slow', async () => {
   const { from } = await report();
   assert.equal(from, isoMicroseconds(story.hsms[0]?.events[0]?.usecs ?? 0n));
 });

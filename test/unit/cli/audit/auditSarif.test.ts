@@ -68,7 +68,7 @@ describe('an audit as SARIF', () => {
     }
   });
 
-  it('gives each rule the security-severity of its highest result', async () => {
+  it('gives each rule the security-severity of its highest result @slow', async () => {
     const logs = filesOf(play((cluster) => guessPassword(cluster, 'signing_app', 6)));
     const rules = JSON.stringify({ levels: { 'refused-logins': 'critical' } });
     const { tool } = await sarif({ ...logs, rules }, '--rules', 'rules');
@@ -209,7 +209,7 @@ describe('an audit with a baseline', () => {
     assert.deepEqual(codes.slice(1), [0, 1, 0]);
   });
 
-  it('exits with 1 for each new export that joins an already reported finding', async () => {
+  it('exits with 1 for each new export that joins an already reported finding @slow', async () => {
     const cluster = play(() => undefined);
     const runNightly = createNightlyAudit(cluster);
     for (const key of times(8, (index) => 7 + index)) {
@@ -220,7 +220,7 @@ describe('an audit with a baseline', () => {
     assert.equal(await runNightly(), 0);
   });
 
-  it('says in text output how much is omitted as already reported', async () => {
+  it('says in text output how much is omitted as already reported @slow', async () => {
     const files = filesOf(clusterStory());
     const last = (await audit(files, '--format', 'sarif')).stdout;
     const { stdout } = await audit({ ...files, last }, '--baseline', 'last');

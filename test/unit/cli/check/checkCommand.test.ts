@@ -375,7 +375,7 @@ describe('the check of damaged or changing files', () => {
     assert.match(stdout, /1199 more findings of this kind follow in a row/);
   });
 
-  it('collapses each kind of finding if two kinds alternate', async () => {
+  it('collapses each kind of finding if two kinds alternate @slow', async () => {
     const text = Array.from({ length: 1200 }, (_, at) =>
       event(at + 1).replace(/(?<=Reboot counter : 0x).*/, at.toString(16)),
     ).join('');

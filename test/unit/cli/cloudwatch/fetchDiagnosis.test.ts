@@ -24,7 +24,7 @@ describe('the diagnosis of a search that fetch applies itself', () => {
     ['decode', 'opcode:CN_INIT_DONE opcode:CN_LOGOUT'],
     ['fetch', 'init_done -opcode:CN_INIT_DONE'],
   ] as const) {
-    it(`blames no term that matches events which ${command} --tail has dropped`, async () => {
+    it(`blames no term that matches events which ${command} --tail has dropped @slow`, async () => {
       const { stderr } = await run([command, '--format=csv', '-n', '1', `--where=${search}`]);
       assert.ok(stderr.endsWith(`No event that was fetched matches all of “${search}”.\n`), stderr);
     });

@@ -199,7 +199,7 @@ describe('the search command', () => {
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));
   });
 
-  it('gives the command that covers a pasted date outside the time range', async () => {
+  it('gives the command that covers a pasted date outside the time range @slow', async () => {
     const { stderr } = await run('search', '--where', '2020-03-12 03:12 since:2h');
     assert.match(
       stderr,

@@ -72,7 +72,7 @@ describe('the tail command', () => {
 
   const nothing = (): void => undefined;
 
-  it('marks late events in a table, and says that Live Tail is charged for', async () => {
+  it('marks late events in a table, and says that Live Tail is charged for @slow', async () => {
     const { lines, stderr } = await runTail(
       ['--format', 'table'],
       { ann: () => write('bob', 20 * minuteMs), bob: () => write('cid'), cid: nothing },

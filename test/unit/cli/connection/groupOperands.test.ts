@@ -132,7 +132,7 @@ describe('a log group that is named by its ARN', () => {
     assert.equal((await run('fetch', linked, '--linked-accounts')).stdout, 'linked\n');
   });
 
-  it('is suggested once if a plain name exists in two accounts', async () => {
+  it('is suggested once if a plain name exists in two accounts @slow', async () => {
     const name = `${group}3`;
     const linked = arnOf('eu-west-1', otherAccount, name);
     const options = ['--linked-accounts', '--region', 'eu-west-1'];

@@ -133,7 +133,7 @@ describe('merging files on the command line', () => {
     assert.equal(stderr.split('\n').length, 2);
   });
 
-  it('says that a log was replaced by a shorter one before it was merged', async () => {
+  it('says that a log was replaced by a shorter one before it was merged @slow', async () => {
     const files = { 'a.log': auditLogText(3, 1), 'b.log': auditLogText(3, 1) };
     const openRaw: Io['openRaw'] = (file) => {
       if (file === 'a.log') files['b.log'] = auditLogText(1, 1);

@@ -187,7 +187,7 @@ describe('decoding files on the command line', () => {
     );
   });
 
-  it('keeps any stream name that CloudWatch gives', async () => {
+  it('keeps any stream name that CloudWatch gives @slow', async () => {
     const names = ['1', '2024', '[prod]hsm1', 'prod/hsm-abcdefghijk'].flatMap((name) =>
       Array<string>(30).fill(name),
     );

@@ -56,7 +56,7 @@ async function* decodeWithStalls(text: string, step: number, ...args: readonly s
 describe('decode on a pipe that stalls', function () {
   this.timeout(300_000);
 
-  it('shows the newest event and its sender during the stall, and does not repeat it', async () => {
+  it('shows the newest event and its sender during the stall, and does not repeat it @slow', async () => {
     const many = Array.from({ length: 200 }, () => prefix + login).join('') + prefix + keyPair;
     const texts = [forms.raw, forms.prefixed, login, prefix + login, login.trimEnd(), many];
     await Promise.all(
@@ -70,7 +70,7 @@ describe('decode on a pipe that stalls', function () {
     assert.match((await decode(forms.raw, undefined)).stdout, /signer \(inferred\)/);
   });
 
-  it('applies --where and --limit to that event', async () => {
+  it('applies --where and --limit to that event @slow', async () => {
     const earlyRows = async (...args: string[]) =>
       rowsOf((await decode(forms.prefixed, Infinity, '--columns', 'sequence', ...args)).early);
     assert.deepEqual(
@@ -88,7 +88,7 @@ describe('decode on a pipe that stalls', function () {
     ['prefixed', forms.prefixed, 1],
     ['raw', forms.raw, 11],
   ] as const) {
-    it(`prints a row of ${form} text twice only if the pipe stalls within a key pair’s last line`, async () => {
+    it(`prints a row of ${form} text twice only if the pipe stalls within a key pair’s last line @slow`, async () => {
       const whole = await decode(text, undefined);
       const repeated: number[] = [];
       for await (const { at, stdout, code, stderr } of decodeWithStalls(text, step)) {
@@ -103,7 +103,7 @@ describe('decode on a pipe that stalls', function () {
       assert.ok(repeated.every((at) => at >= text.indexOf('Public Key') && at < text.length));
     });
 
-    it(`writes the same JSON lines of ${form} text wherever it stalls`, async () => {
+    it(`writes the same JSON lines of ${form} text wherever it stalls @slow`, async () => {
       const whole = await decode(text, undefined, '--format', 'ndjson', '--who');
       for await (const { at, ...result } of decodeWithStalls(
         text,

@@ -99,7 +99,7 @@ describe('the table on a terminal', () => {
     assert.equal(new Set(offsets).size, 1);
   });
 
-  it('colours failures, unless colours are off or the output is a pipe', async () => {
+  it('colours failures, unless colours are off or the output is a pipe @slow', async () => {
     const terminal = { isTerminal: true, width: 120, hasColours: true };
     const isRed = (line = ''): boolean =>
       line.startsWith('\u001b[31m2026-') && line.endsWith('\u001b[39m');
@@ -113,7 +113,7 @@ describe('the table on a terminal', () => {
     }
   });
 
-  it('stops after --limit events', async () => {
+  it('stops after --limit events @slow', async () => {
     assert.equal((await decodeLines({}, '--limit', '2')).length, 3);
     assert.equal((await decodeLines({}, '--limit', '2', '--format', 'ndjson')).length, 2);
     assert.equal((await decodeLines({}, '--limit', '2', 'a2')).length, 3);

@@ -22,7 +22,7 @@ describe('--tail', () => {
       ['--format', 'csv', '--who'],
       ['--format', 'ndjson', '--where', 'user:admin'],
     ]) {
-      it(`prints the last rows of “decode --sample ${args.join(' ')}”`, async () => {
+      it(`prints the last rows of “decode --sample ${args.join(' ')}” @slow`, async () => {
         const all = await runOnDisk(['decode', '--sample', ...args]);
         for (const count of [1, 700, 1e6]) {
           const last = await runOnDisk(['decode', '--sample', ...args, '-n', String(count)]);
@@ -100,7 +100,7 @@ describe('--tail', () => {
       [['fetch', '--format', 'table'], 3],
       [['search', ...ndjson, '--failed', '--stream', 'hsm-b'], 2],
     ] as const) {
-      it(`prints the last ${count} rows of “${args.slice(0, 5).join(' ')}”`, async () => {
+      it(`prints the last ${count} rows of “${args.slice(0, 5).join(' ')}” @slow`, async () => {
         const all = await run([...args, '--since', '30d']);
         const last = await run([...args, '--tail', String(count)]);
         assert.deepEqual(linesOf(last.stdout), lastRows(all.stdout, count));
@@ -109,14 +109,14 @@ describe('--tail', () => {
     }
 
     for (const command of ['decode', 'fetch']) {
-      it(`makes ${command} send only one request for each stream`, async () => {
+      it(`makes ${command} send only one request for each stream @slow`, async () => {
         await run([command, ...ndjson, '-n', '20']);
         const reads = endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents');
         assert.equal(reads.length, 2);
       });
     }
 
-    it('prints raw events, also those of streams that were not sampled', async () => {
+    it('prints raw events, also those of streams that were not sampled @slow', async () => {
       for (let at = 0; at < 12; at++) seed(`hsm-short${at}`, 2, endMs - (at % 3) * 60_000);
       const all = await run(['fetch']);
       const last = await run(['fetch', '-n', '25']);
@@ -130,7 +130,7 @@ describe('--tail', () => {
       assert.match(stderr, /1 entry is not an audit event/);
     });
 
-    it('starts tail with that many audit events, not counting other entries', async () => {
+    it('starts tail with that many audit events, not counting other entries @slow', async () => {
       endpoint.store.seed(
         group,
         'hsm-a',
@@ -140,7 +140,7 @@ describe('--tail', () => {
       assert.equal(linesOf(stdout).length, 2);
     });
 
-    it('exits with 0 if the log has events but none matches', async () => {
+    it('exits with 0 if the log has events but none matches @slow', async () => {
       const { code, stdout } = await run(['decode', ...ndjson, '--where', 'key:7', '-n', '1']);
       assert.deepEqual([code, stdout], [0, '']);
     });
@@ -184,7 +184,7 @@ describe('--tail', () => {
       assert.match(stderr, new RegExp(`The last event was at ${time}Z\\. .*--tail 10`));
     });
 
-    it('warns once if raw events of several HSMs go into a file', async () => {
+    it('warns once if raw events of several HSMs go into a file @slow', async () => {
       const countWarnings = async (isFile: boolean, ...args: string[]) => {
         const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
         const result = await runCommand(['fetch', group, ...connection, ...args], {}, { isFile });

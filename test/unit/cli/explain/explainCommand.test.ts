@@ -263,7 +263,7 @@ describe('the explain command', () => {
     assert.match(broken.stderr, /could not be read \(EIO\)/);
   });
 
-  it('lets no control character and no password reach the terminal', async () => {
+  it('lets no control character and no password reach the terminal @slow', async () => {
     const secret = 'HSM_PASSWORD=hunter2hunter2';
     const lines = hostileTexts.map(({ text }) =>
       clientRecord({ message: `${text.replaceAll('\n', ' ')} ${secret}` }),

@@ -160,7 +160,7 @@ describe('a key or user list among the inputs', () => {
     assert.match(stderr, /“cluster hsm-info”/);
   });
 
-  it('is distinguished from other output, which is identified in the message', async () => {
+  it('is distinguished from other output, which is identified in the message @slow', async () => {
     const hsms = cliAnswer({ hsms: [{ 'serial-number': '1' }] });
     for (const [text, code, expectedMessage] of [
       ['{"Clusters": [{"Hsms": []}]}', 1, /describe-clusters”/],

@@ -27,7 +27,7 @@ describe('--since and --until', () => {
       files,
     );
 
-  it('include the start and exclude the end', async () => {
+  it('include the start and exclude the end @slow', async () => {
     assert.equal((await run(1, 8, 'decode', '--format=ndjson')).stdout.match(/\n/g)?.length, 2);
     assert.match((await run(1, 8, 'summary')).stdout, /^Events {4}2\n/);
     assert.match((await run(1, 8, 'count', '--by=user', '--format=csv')).stdout, /^bob,2,2\r$/m);
@@ -59,7 +59,7 @@ describe('--since and --until', () => {
     ['--until=2026-03-12T03:01:00.000001Z', 2],
     ['--since=2026-03-12T03:01:00.000001Z', 3],
   ] as const) {
-    it(`select the same events of a file and a pipe for ${options}`, async () => {
+    it(`select the same events of a file and a pipe for ${options} @slow`, async () => {
       for (const file of [undefined, '-']) {
         const output = async (command: string) =>
           (await runLine(`${command} ${options}`, file)).stdout;
@@ -96,7 +96,7 @@ describe('--since and --until', () => {
     }
   });
 
-  it('match nothing, without a usage error, if an old log puts the end before the start', async () => {
+  it('match nothing, without a usage error, if an old log puts the end before the start @slow', async () => {
     for (const options of [
       '--since=1d --where=until:06:00',
       '--since=1s --where=until:06:00',

@@ -172,7 +172,7 @@ describe('the MCP server', () => {
     assert.match(await within.error('state', { at: '2026-01-01' }), /such as 2026-03-20T/);
   });
 
-  it('lists only the client failures of the period', async () => {
+  it('lists only the client failures of the period @slow', async () => {
     const line = (day: string): string =>
       `2026-03-${day}T10:00:00.000Z ERROR [1] ThreadId(1) [cloudhsm_pkcs11::login] C_Login failed, returning 0x000000a0\n`;
     const folder = folderWith({ 'cloudhsm-pkcs11.log': line('01') + line('05') + line('06') });
@@ -225,7 +225,7 @@ describe('the MCP server', () => {
     assert.match(await assistant.error('findings', { cursor }), /another tool/);
   });
 
-  it('gives one incident by the id that the overview has', async () => {
+  it('gives one incident by the id that the overview has @slow', async () => {
     const assistant = await start(['--sample']);
     const incident = (await assistant.lists('overview')).incidents?.[2]?.id;
     const { incidents } = await assistant.lists('findings');
@@ -235,7 +235,7 @@ describe('the MCP server', () => {
     assert.match(await assistant.error('findings', { incident: 'x' }), /No incident has this id/);
   });
 
-  it('reports when a key was last exported, and when a user was probably locked out', async () => {
+  it('reports when a key was last exported, and when a user was probably locked out @slow', async () => {
     const { keys = [], users = [] } = await (await start(['--sample'])).lists('state');
     assert.deepEqual(
       [...keys.map((key) => key.lastExport), ...users.map((user) => user.lockedOut)]
@@ -307,7 +307,7 @@ describe('the MCP server', () => {
     assert.equal(both.length, 80);
   });
 
-  it('returns an error while the rules file is invalid, and applies it once corrected', async () => {
+  it('returns an error while the rules file is invalid, and applies it once corrected @slow', async () => {
     const rules = path.join(folderWith({ 'rules.json': '{' }), 'rules.json');
     const assistant = await start(['--sample', '--rules', rules]);
     assert.match(await assistant.error('findings'), /rules\.json:1:/);
@@ -452,7 +452,7 @@ describe('the MCP server', () => {
     afterEach(() => endpoint.faults.clear());
     after(() => Promise.all([endpoint.stop(), awsFiles.remove()]));
 
-    it('runs a credential process that failed in a shell again at the next call', async function () {
+    it('runs a credential process that failed in a shell again at the next call @slow', async function () {
       skipOnWindows(this, 'shell');
       const keys = path.join(folderWith({}), 'keys');
       await awsFiles.writeConfig(`[profile b]\ncredential_process = exec cat ${keys}\n`);
@@ -462,7 +462,7 @@ describe('the MCP server', () => {
       assert.equal((await assistant.page('count')).covers?.events, 1);
     });
 
-    it('fetches new events after a minute, and leaves none on the disk', async () => {
+    it('fetches new events after a minute, and leaves none on the disk @slow', async () => {
       const { [temporaryVariable]: originalValue } = process.env;
       const temporary = (process.env[temporaryVariable] = folderWith({}));
       let nowMs = Date.now();
@@ -487,7 +487,7 @@ describe('the MCP server', () => {
       assert.ok(cache !== '' && !existsSync(path.join(temporary, cache)));
     });
 
-    it('reuses a read that took longer than a minute, without starting another', async () => {
+    it('reuses a read that took longer than a minute, without starting another @slow', async () => {
       const file = path.join(
         folderWith({ 'hsm-bbbbbbbbbbb.log': logins(0) }),
         'hsm-bbbbbbbbbbb.log',

@@ -138,7 +138,7 @@ describe('--where', () => {
     );
   });
 
-  it('resolves relative times from the end of the log, and prints the range', async () => {
+  it('resolves relative times from the end of the log, and prints the range @slow', async () => {
     const all = await decodeLines({ 'a.log': first });
     const last = Date.parse((JSON.parse(all.at(-1) ?? '{}') as Row).time);
     const found = await decodeLines({ 'a.log': first }, '--where', 'since:1h');

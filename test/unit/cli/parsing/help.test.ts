@@ -31,7 +31,7 @@ describe('the help', () => {
     for (const line of text.split('\n')) assert.ok(line.length <= 80, line);
   });
 
-  it('wraps to a narrow terminal, but keeps example commands on one line for copying', async () => {
+  it('wraps to a narrow terminal, but keeps example commands on one line for copying @slow', async () => {
     const help = async (args: readonly string[], width: number): Promise<string> => {
       let text = '';
       const write = (more: string): Promise<void> => Promise.resolve(void (text += more));

@@ -149,7 +149,7 @@ describe('--output', () => {
       ['csv', '--who'],
       ['ndjson', '--who'],
     ]) {
-      it(`is replaced as ${[format, ...options].join(' ')} while the logs grow or are renamed`, async () => {
+      it(`is replaced as ${[format, ...options].join(' ')} while the logs grow or are renamed @slow`, async () => {
         const target = `logs/events.${format}`;
         writeFileSync(pathOf('logs/app.log'), `${clientRecord()}\n`);
         await decode(target, `--format=${format}`, ...options);
@@ -163,7 +163,7 @@ describe('--output', () => {
       });
     }
 
-    it('is replaced as ndjson --who if it begins with a client’s line', async () => {
+    it('is replaced as ndjson --who if it begins with a client’s line @slow', async () => {
       const early = clientRecord().replace(/\d{4}-/, '2001-');
       writeFileSync(pathOf('logs/app.log'), `${early}\n`);
       await decode('logs/events.ndjson', '--format=ndjson', '--who');
@@ -171,7 +171,7 @@ describe('--output', () => {
       assert.equal((await decode('logs/events.ndjson', '--who')).code, 0);
     });
 
-    it('keeps its format after a run that found nothing', async () => {
+    it('keeps its format after a run that found nothing @slow', async () => {
       const [log, target] = [pathOf('logs/a.log'), pathOf('events.csv')];
       await decode('events.csv', '--where=failed');
       for (const _run of [1, 2]) {
@@ -214,14 +214,14 @@ describe('--output', () => {
       );
     });
 
-    it('is replaced only while the logs have its client lines', async () => {
+    it('is replaced only while the logs have its client lines @slow', async () => {
       writeFileSync(pathOf('logs/a.log'), `${clientRecord()}\n`);
       for (const _run of [1, 2]) assert.equal((await decode('logs/all', '--format=csv')).code, 0);
       writeFileSync(pathOf('logs/a.log'), logins(1));
       assert.equal((await decode('logs/all')).code, 2);
     });
 
-    it('is written as a table each time, with any columns, if it lies in a folder that is read', async () => {
+    it('is written as a table each time, with any columns, if it lies in a folder that is read @slow', async () => {
       for (const columns of ['sequence,opcode', 'time', 'by', 'hsm'])
         assert.equal((await decode('logs/events.csv', '--columns', columns)).code, 0);
     });

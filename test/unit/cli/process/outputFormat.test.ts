@@ -55,7 +55,7 @@ describe('the format of --output', () => {
     }
   });
 
-  it('writes CSV beside an input folder, and can be rerun with its output inside that folder', async () => {
+  it('writes CSV beside an input folder, and can be rerun with its output inside that folder @slow', async () => {
     const folder = await temporaryFolder('format');
     try {
       const logs = path.join(folder.path, 'logs');

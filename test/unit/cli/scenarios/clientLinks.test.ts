@@ -63,7 +63,7 @@ describe('a client log beside the audit log', () => {
     assert.equal(await links(messages.map((message) => clientRecord({ message }))), '');
   });
 
-  it('names the user of failed logins, or says that no event matches', async () => {
+  it('names the user of failed logins, or says that no event matches @slow', async () => {
     assert.match(
       await links(logins(0)),
       new RegExp(`^Failed logins .* of payments_app by time: ${failedLoginTimesMs.length}\\..*$`),

@@ -195,7 +195,7 @@ describe('client logs', () => {
     );
   });
 
-  it('fill the columns of CSV, also with --who', async () => {
+  it('fill the columns of CSV, also with --who @slow', async () => {
     const log = { 'a,b': clientRecord({ module: 'm', message: 'Key 7 is "odd"' }) };
     for (const who of [[], ['--who']]) {
       const { stdout } = await runCommand(['decode', '--format', 'csv', ...who, 'a,b'], log);
@@ -321,7 +321,7 @@ describe('client logs', () => {
     }
   });
 
-  it('may have an empty file beside them, unlike audit logs', async () => {
+  it('may have an empty file beside them, unlike audit logs @slow', async () => {
     const all = {
       'run/app.log': '',
       'run/app-2026-03-11.log.gz': '',
@@ -336,7 +336,7 @@ describe('client logs', () => {
     assert.equal(withAudit.code, 1);
   });
 
-  it('get advice to save them to a file if they begin late in a pipe', async () => {
+  it('get advice to save them to a file if they begin late in a pipe @slow', async () => {
     const late = 'a line of the application\n'.repeat(10_000) + files['client.log'];
     const { stderr } = await runCommand(['summary', '-'], { '-': late });
     assert.match(stderr, /If it is a client log, save it to a file/);

@@ -102,7 +102,7 @@ describe('the CloudWatch commands', () => {
     assert.equal(Date.parse(local), startMs);
   });
 
-  it('stop after --limit events, even while more may come', async () => {
+  it('stop after --limit events, even while more may come @slow', async () => {
     await serve();
     const now = Date.now();
     const messages = ['one', 'two', 'three'].map((message, index) => ({
@@ -116,7 +116,7 @@ describe('the CloudWatch commands', () => {
     }
   });
 
-  it('report with --exit-code whether anything matched', async () => {
+  it('report with --exit-code whether anything matched @slow', async () => {
     await serve();
     endpoint.store.seed(group, 'hsm-a', [{ timestamp: startMs, message: event(startMs, 1) }]);
     const code = async (...args: string[]) => (await run(...args, '--exit-code')).code;

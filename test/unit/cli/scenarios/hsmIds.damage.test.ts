@@ -151,7 +151,7 @@ describe('an id that several HSMs share', () => {
 });
 
 describe('a wrong --stream', () => {
-  it('does not overflow the stack if the last backup is later than a restore', async () => {
+  it('does not overflow the stack if the last backup is later than a restore @slow', async () => {
     const folder = 'sample/cluster-sampledemo2';
     const logs = readdirSync(folder).filter((name) => name.startsWith('hsm-'));
     const files = Object.fromEntries(
@@ -163,7 +163,7 @@ describe('a wrong --stream', () => {
 });
 
 describe('a review stored under the other HSM-like id of a record', () => {
-  it('closes its incident, unless that id is another HSM’s', async () => {
+  it('closes its incident, unless that id is another HSM’s @slow', async () => {
     const files = forms.twoIds(logOf(first).toSpliced(15, 10).map(print));
     const [, incident] = /Incident: +(\S+),/.exec((await audit(files)).stdout) ?? [];
     const exitCode = async (id: string) => {
@@ -177,7 +177,7 @@ describe('a review stored under the other HSM-like id of a record', () => {
 });
 
 describe('a checkpoint stored under the other HSM-like id of a record', () => {
-  it('verifies the same events, and reports one that is removed', async () => {
+  it('verifies the same events, and reports one that is removed @slow', async () => {
     const events = logOf(first).map(print);
     const former = underStreamName(events.map(({ text }) => ({ hsm: 'hsm-prd01useast', text })));
     const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], former);

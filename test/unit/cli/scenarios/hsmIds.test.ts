@@ -95,7 +95,7 @@ describe('an HSM id that is recognised by its pattern', () => {
   }))
     it(`is not used as a name if it is ${title}`, () => assertStreams(files, [null]));
 
-  it('overrides the file name only if it differs between records', async () => {
+  it('overrides the file name only if it differs between records @slow', async () => {
     const file = `logs/${first}.json`;
     await assertStreams(withMembers({ index: 'hsm-investigation' }, file)(firstEvents), [first]);
     await assertStreams(oneFile(file, ({ hsm, text }) => ({ from: hsm, text }))(events), [
@@ -119,7 +119,7 @@ describe('an HSM id that is recognised by its pattern', () => {
   it('is taken from the source field, not from a host named with an id-like word', () =>
     assertStreams(withMembers({ host: 'hsm-bastionhost', source: first })(firstEvents), [first]));
 
-  it('is read from JSON rows that are not enclosed in an array', async () => {
+  it('is read from JSON rows that are not enclosed in an array @slow', async () => {
     for (const time of [[], [1780390620000]]) {
       for (const write of [
         ({ hsm, text }: SavedEvent) => [...time, hsm, text],
@@ -166,7 +166,7 @@ describe('an HSM id that is recognised by its pattern', () => {
     ]));
 
   for (const name of ['000000.gz.6eA3bF1c', '.000000.gz.Xy12Zq', 'tmp81k.partial']) {
-    it(`marks an empty ${name} as a failed download if it is its HSM’s only file`, async () => {
+    it(`marks an empty ${name} as a failed download if it is its HSM’s only file @slow`, async () => {
       const audit = async (hsm: string) =>
         (
           await runCommand(['audit', 'logs'], {

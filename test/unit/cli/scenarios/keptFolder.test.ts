@@ -24,7 +24,7 @@ describe('an audit of a folder that holds more than logs', () => {
       })
     ).code;
 
-  it('applies a review or baseline to an unreadable file only while its content is unchanged', async () => {
+  it('applies a review or baseline to an unreadable file only while its content is unchanged @slow', async () => {
     const rules = await firstReview(['logs'], one);
     const { stdout: baseline } = await runCommand(['audit', 'logs', '--format', 'sarif'], one);
     for (const [option, stored] of Object.entries({ '--rules': rules, '--baseline': baseline }))

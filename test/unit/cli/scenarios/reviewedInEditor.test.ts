@@ -65,7 +65,7 @@ describe('a data fault that is reviewed in the editor', () => {
     assert.deepEqual(await isOpen(logs, file), [true, false]);
   });
 
-  it('is closed for the command line if a stream has an unknown form, or a blank entry', async () => {
+  it('is closed for the command line if a stream has an unknown form, or a blank entry @slow', async () => {
     const group = '/aws/cloudhsm/cluster-reviewtests';
     const entry = (days: number, text: string) =>
       toStoredEvent({ usecs: cluster.now - BigInt(days * daySeconds) * 1_000_000n, text });

@@ -116,7 +116,7 @@ describe('decode --who', () => {
     );
   });
 
-  it('has a By column in the table, in which inferred names are marked', async () => {
+  it('has a By column in the table, in which inferred names are marked @slow', async () => {
     const output = await runDecode(files);
     assert.match(output, /^Time \(UTC\) +Outcome +Opcode +By /);
     assert.match(output, / CN_DELETE_USER +security_officer \(inferred\) +user "maintenance"/);

@@ -277,7 +277,7 @@ describe('verify', () => {
       assert.deepEqual(await verifyRanges(logs, gzipSync(await checkpointOf(logs))), [0]);
     });
 
-    it('says which earlier events a checkpoint lacks, in verify and on the report’s first page', async () => {
+    it('says which earlier events a checkpoint lacks, in verify and on the report’s first page @slow', async () => {
       const files = {
         ...rawFiles(events),
         hsm: await checkpointOf(rawFiles(events.filter(({ stream }) => stream === hsmA))),

@@ -39,7 +39,7 @@ describe('alarms as AWS CLI', () => {
     skipOnWindows(this, 'shell');
   });
 
-  it('are commands that create each filter and each alarm', () => {
+  it('are commands that create each filter and each alarm @slow', () => {
     const plan = planRecommendedAlarms(cluster);
     const calls = callsOf(writeAwsCliScript(plan));
     assert.deepEqual(

@@ -187,7 +187,7 @@ describe('findings', () => {
     assert.deepEqual(reported, ['admin created alone.']);
   });
 
-  it('from any part of one HSM’s log also appear in the audit of the whole cluster', () => {
+  it('from any part of one HSM’s log also appear in the audit of the whole cluster @slow', () => {
     const key = ({ rule, subject }: DescribedFinding): readonly string[] =>
       [subject.key ?? subject.user ?? ''].flat().map((one) => `${rule.id} ${JSON.stringify(one)}`);
     const whole = new Set(auditFindings(story.events).flatMap(key));

@@ -48,7 +48,7 @@ describe('the sender of a command after a gap', () => {
     );
   });
 
-  it('is never wrong, wherever the logout of another user is cut off', () => {
+  it('is never wrong, wherever the logout of another user is cut off @slow', () => {
     const text = afterLogin('-', exportKey, 'LOGOUT mallory');
     const names = new Set<string | undefined>();
     for (let end = text.lastIndexOf('Time'); end <= text.length; end++)

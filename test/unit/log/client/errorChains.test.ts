@@ -359,7 +359,7 @@ describe('a command that succeeds', () => {
     });
   }
 
-  it('is not counted as a failure for “HSM errors: 0”, even among lines with other counts', () => {
+  it('is not counted as a failure for “HSM errors: 0”, even among lines with other counts @slow', () => {
     const log = ['5', '0'].map((count) => `HSM errors: ${count}\nSigned\n`.repeat(3000)).join('');
     assert.deepEqual(
       atOnce(indexClientLog(log)).failures.map(({ count }) => count),
@@ -402,7 +402,7 @@ describe('a message', () => {
   const record = clientRecord({ message: 'Key 7 does not meet the availability requirements' });
   const result = clientRecord({ message: 'C_Sign failed, returning 0x00000006' });
 
-  it('is joined from the pieces of a container’s long line', () => {
+  it('is joined from the pieces of a container’s long line @slow', () => {
     const time = '2026-03-12T03:12:07.140123456Z';
     const cut = record.indexOf('availa') + 3;
     const [start, end] = [record.slice(0, cut), record.slice(cut)];

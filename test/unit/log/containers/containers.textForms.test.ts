@@ -45,7 +45,7 @@ describe('text containers', () => {
       );
     });
 
-    it(`${title}: yields the events before a truncation at any byte`, () => {
+    it(`${title}: yields the events before a truncation at any byte @slow`, () => {
       const bytes = Buffer.from(write(sampleEvents(1, 1).slice(0, 2)));
       const whole = readBytes(bytes).records.map(({ message }) => message);
       for (let length = 0; length < bytes.length; length++) {

@@ -79,7 +79,7 @@ describe('the writer of events', () => {
     }
   });
 
-  it('uses templates for events that end with a name, even one at a time', () => {
+  it('uses templates for events that end with a name, even one at a time @slow', () => {
     const [event = ''] = /^[^]*?\nUser Name : .*/.exec(auditLogText(1, 15)) ?? [];
     const text = Array.from({ length: 1000 }, () => event).join('\n\n');
     const { written, expected, alone } = writeAndFormat(text, json, 1);

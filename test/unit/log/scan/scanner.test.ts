@@ -3,7 +3,7 @@ import { Scanner, StopReason } from '../../../../src/log/scan/scanner';
 import { auditEvents } from '../../../bench/fixtures/auditLog';
 
 describe('the scanner', () => {
-  it('asks for more input if its buffer ends at any byte within known events', () => {
+  it('asks for more input if its buffer ends at any byte within known events @slow', () => {
     const parts: string[] = [];
     for (const event of auditEvents(7)) if (parts.push(event) === 15) break;
     const text = parts.join('\n\n');

@@ -118,7 +118,7 @@ describe('the diagnosis of a search', () => {
     assert.match(stderr, /Did you mean --where opcode:CN_LOGIN \([1-9]\d* found\)/);
   });
 
-  it('does not report a term as unmatched if a client log contains it', async () => {
+  it('does not report a term as unmatched if a client log contains it @slow', async () => {
     const files = {
       'a.log': text,
       'client.log': clientRecord({ message: 'rv != 0 - session: ReadOnly' }),
@@ -171,7 +171,7 @@ describe('the diagnosis of a search', () => {
       assert.equal(diagnose(typed), '', typed);
   });
 
-  it('is shown in the explorer after the result, with its suggestion as a link', () => {
+  it('is shown in the explorer after the result, with its suggestion as a link @slow', () => {
     const model = exploredCluster(clusterStory());
     const needsDiagnosis = (): boolean => model.needsDiagnosis;
     assert.equal(atOnce(model.search('paymets_app')).diagnosis, undefined);

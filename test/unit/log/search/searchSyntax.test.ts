@@ -77,7 +77,7 @@ describe('the search syntax', () => {
     assert.deepEqual(parse('since:2h AND a').faults, []);
   });
 
-  it('refuses a search beyond its limits, and then matches nothing', () => {
+  it('refuses a search beyond its limits, and then matches nothing @slow', () => {
     const { characters, terms, depth } = searchLimits;
     const textsOverLimitBy = (more: number) => [
       'x'.repeat(characters + more),
@@ -123,7 +123,7 @@ describe('the tree of a search', () => {
     return isInAnd ? parts : `${sign}[${parts}]`;
   }
 
-  it('is the same however the search is written', () => {
+  it('is the same however the search is written @slow', () => {
     fc.assert(
       fc.property(trees, (tree) => {
         const text = printSearchTree(tree);
@@ -138,7 +138,7 @@ describe('the tree of a search', () => {
     );
   });
 
-  it('is parsed from any text, and printed so that it parses the same again', () => {
+  it('is parsed from any text, and printed so that it parses the same again @slow', () => {
     const pieces = fc.constantFrom(
       ...'( ) | && - ! " a b, user: is: OR AND NOT not or ok *'.split(' '),
       ' ',

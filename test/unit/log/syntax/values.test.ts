@@ -7,7 +7,7 @@ function midnight(year: number, month: number, day: number): bigint | undefined 
 }
 
 describe('the date of an event', () => {
-  it('matches the calendar for every day from 2000 to 2099', () => {
+  it('matches the calendar for every day from 2000 to 2099 @slow', () => {
     for (
       let day = Date.UTC(2000, 0, 1) / 86_400_000;
       day < Date.UTC(2100, 0, 1) / 86_400_000;

@@ -12,7 +12,7 @@ describe('logs that are joined', () => {
     assert.deepEqual([...joined.events()], [...AuditLog.of(joined.text).events()]);
   });
 
-  it('may together exceed the maximum length of a string', () => {
+  it('may together exceed the maximum length of a string @slow', () => {
     const log = AuditLog.of(`${' '.repeat(1 << 20)}\n${texts[0]}`);
     const joined = joinLogs(Array<AuditLog>(5000).fill(log));
     assert.equal(joined.eventText(4999), log.eventText(0));

@@ -89,7 +89,7 @@ describe('an archive whose events have expired in CloudWatch', () => {
     endpoint.store.seed(group, 'hsm-a', events);
   }
 
-  it('keeps its events when another cluster fills the disk', async () => {
+  it('keeps its events when another cluster fills the disk @slow', async () => {
     const logGroup = '/aws/cloudhsm/cluster-b';
     endpoint.store.seed(logGroup, 'hsm-b', numberedEvents(30, clock.time, 1000));
     const writesBeforeFetch = 3;
@@ -98,7 +98,7 @@ describe('an archive whose events have expired in CloudWatch', () => {
     assert.equal((await read()).count, 30);
   });
 
-  it('stops if it is cancelled while it fetches, instead of returning a part', async () => {
+  it('stops if it is cancelled while it fetches, instead of returning a part @slow', async () => {
     append(30, 40);
     const abort = new AbortController();
     const files: CacheFiles = {

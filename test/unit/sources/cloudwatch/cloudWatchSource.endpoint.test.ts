@@ -214,7 +214,7 @@ describe('CloudWatch source at an endpoint', () => {
       }
     }
 
-    it('offers a query, and makes no request if the class is known from a listing', async () => {
+    it('offers a query, and makes no request if the class is known from a listing @slow', async () => {
       await listedItems(source.clusters());
       endpoint.requests.length = 0;
       await assertReadsRefused();

@@ -18,14 +18,14 @@ async function gunzip(members: readonly Uint8Array[]) {
 }
 
 describe('runs of short gzip members', () => {
-  it('are inflated many at a time', async () => {
+  it('are inflated many at a time @slow', async () => {
     const { text, chunkCount, damages } = await gunzip(texts.map((one) => gzipSync(one)));
     assert.equal(text, texts.join(''));
     assert.deepEqual(damages, []);
     assert.ok(chunkCount < 20, `${chunkCount} chunks`);
   });
 
-  it('lose nothing to a wrong checksum, which is reported where its member ends', async () => {
+  it('lose nothing to a wrong checksum, which is reported where its member ends @slow', async () => {
     const members = texts.map((one) => gzipSync(one));
     const damaged = members[2500]!;
     damaged[damaged.length - 8]! ^= 1;
@@ -34,7 +34,7 @@ describe('runs of short gzip members', () => {
     assert.deepEqual(damages, [['checksum', Buffer.concat(members.slice(0, 2501)).length]]);
   });
 
-  it('are not cut at data that looks like the start of a member', async () => {
+  it('are not cut at data that looks like the start of a member @slow', async () => {
     const misleading = texts.map((one) => `\x1f\x8b\x08\x00${one}`);
     const stored = misleading.map((one) => gzipSync(Buffer.from(one, 'latin1'), { level: 0 }));
     const { text, damages } = await gunzip(stored);

@@ -109,7 +109,7 @@ describe('opening a log', () => {
     await Promise.all(reads);
   });
 
-  it('does not mistake tabs in a value for query output, however the input is chunked', async () => {
+  it('does not mistake tabs in a value for query output, however the input is chunked @slow', async () => {
     const name = 'jane\t1778306149598\thsm-abcdefghij2';
     const bytes = Buffer.from(storedMessages[0]!.replace(/\n/, `\nUser Name : ${name}\n`));
     const whole = await readPiped([bytes]);

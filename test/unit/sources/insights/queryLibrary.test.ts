@@ -149,7 +149,7 @@ describe('the library of queries', () => {
     assert.deepEqual(objects(table), expectedRows(rows));
   });
 
-  it('counts failed logins by user', async () => {
+  it('counts failed logins by user @slow', async () => {
     const failures = audit.filter((event) => opcode(event) === 'CN_LOGIN' && isFailure(event));
     const byUser = groupEvents(failures, ({ log, row }) => log.table.user(row));
     const table = await runLibraryQuery('failed-logins');
@@ -191,7 +191,7 @@ describe('the library of queries', () => {
     );
   });
 
-  it('lists user changes with their target user', async () => {
+  it('lists user changes with their target user @slow', async () => {
     const events = audit.filter(inCategory('user'));
     assert.ok(events.length > 10);
     assert.deepEqual(

@@ -114,7 +114,7 @@ describe('the scheduler of the explorer’s model', () => {
     assert.equal(await update({ now: 2000 }), 2);
   });
 
-  it('passes on the first and the last events at once, and those in between every two seconds', async () => {
+  it('passes on the first and the last events at once, and those in between every two seconds @slow', async () => {
     const [first = 0, second = 0] = logs.map(({ log }) => log.length);
     const { update } = createScheduler();
     await update({ logs: [], isReading: true });

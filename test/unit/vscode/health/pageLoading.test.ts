@@ -54,7 +54,7 @@ describe('the parts of a health page', () => {
     assert.equal((await parts.next()).done, true);
   });
 
-  it('are complete if every permission is granted', async () => {
+  it('are complete if every permission is granted @slow', async () => {
     const { metrics, alarms, alarmTimes, hsmType, notes } = await load([]);
     assert.ok(metrics && metrics.series.length > 0 && alarms.length > 0 && alarmTimes);
     assert.equal(hsmType, 'hsm1.medium');
@@ -84,7 +84,7 @@ describe('the parts of a health page', () => {
     );
   });
 
-  it('have the same summary of the current state, however long the charted range is', async () => {
+  it('have the same summary of the current state, however long the charted range is @slow', async () => {
     for (const denied of [[], ['facts']]) {
       const month = await load(denied, sampleNowMs - 30 * 24 * 60 * minuteMs);
       assert.deepEqual(month.summary, (await load(denied)).summary);

@@ -232,7 +232,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('lists the rules that a partly read log leaves untested, and offers to read the rest', () => {
+  it('lists the rules that a partly read log leaves untested, and offers to read the rest @slow', () => {
     const model = explore();
     const unread = [{ from: -Infinity, to: Date.UTC(2026, 2, 1) * 1000 }];
     model.setState({ isReading: false, progressText: '', canFetch: true, live: 'off', unread });
@@ -285,7 +285,7 @@ describe('the Findings view', () => {
     });
   });
 
-  it('lists each assumption with the evidence for it in the log', () => {
+  it('lists each assumption with the evidence for it in the log @slow', () => {
     const model = explore();
     atOnce(model.checkRules());
     const { assumptions, assumed } = shownFindings(model).verdict!;
@@ -311,7 +311,7 @@ describe('the Findings view', () => {
     );
   });
 
-  it('does not say “None missing” if a page is missing', () => {
+  it('does not say “None missing” if a page is missing @slow', () => {
     const coverageOf = (namedLogs: readonly NamedLog[]): string =>
       JSON.stringify(explore('{}', undefined, namedLogs).overview.coverage);
     assert.match(coverageOf(logs), /None missing/);
@@ -370,7 +370,7 @@ describe('the Findings view', () => {
     assert.equal(shownFindings(quiet).verdict?.allClear?.title, 'No event matches the search');
   });
 
-  it('shows the first 50 of many incidents, and more on request', () => {
+  it('shows the first 50 of many incidents, and more on request @slow', () => {
     const cluster = smallCluster();
     for (let attempt = 0; attempt < 120; attempt++) {
       cluster.pass(2 * 3600);
@@ -391,7 +391,7 @@ describe('the Findings view', () => {
     assert.equal(page().items.length, 71, 'a link reaches its incident');
   });
 
-  it('shows an incident that has no events, also in a search for its key', () => {
+  it('shows an incident that has no events, also in a search for its key @slow', () => {
     const model = explore();
     const defaults = readRules('{}');
     const rule = { ...defaults.rules[0]!, id: 'seen', method: 'observation' } as const;

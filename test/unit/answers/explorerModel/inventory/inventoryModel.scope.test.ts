@@ -41,7 +41,7 @@ describe('the Users and Keys views of a stream', () => {
 });
 
 describe('a word in the search of the Users and Keys views', () => {
-  it('finds those whose events have it, unless it is part of a name', () => {
+  it('finds those whose events have it, unless it is part of a name @slow', () => {
     const model = exploredCluster(cluster);
     const find = (search: string) => shownInventory(model, 'users', search).terms.toSorted();
     assert.deepEqual(find('failed'), ['user:payments_app']);

@@ -79,7 +79,7 @@ describe('the banners and chart of the explorer', () => {
     assert.doesNotMatch(kinds(`-hsm:${hsm.name}`), /end|start/);
   });
 
-  it('goes to each gap in turn from the “2 missing” link, whatever the search', () => {
+  it('goes to each gap in turn from the “2 missing” link, whatever the search @slow', () => {
     const cluster = clusterStory();
     const { events } = cluster.hsms[0]!;
     const lost = [events.at(-3), events[20]];

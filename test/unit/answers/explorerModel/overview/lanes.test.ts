@@ -22,7 +22,7 @@ function chartOf(search: string) {
 }
 
 describe('the chart of one stream', () => {
-  it('spans that stream’s events, whatever else is searched for', () => {
+  it('spans that stream’s events, whatever else is searched for @slow', () => {
     for (const more of ['', 'opcode:CN_LOGOUT', 'since:2020-01-01']) {
       const { from, to, lanes } = chartOf(`hsm:"${labHsm(19)}" ${more}`);
       assert.deepEqual([from, to], [dayStartMs(19), dayStartMs(19) + 5001]);

@@ -46,7 +46,7 @@ describe('the incidents in the explorer', () => {
     }));
   });
 
-  it('are summarised in one banner, with the first incident, its date and a count of the others', () => {
+  it('are summarised in one banner, with the first incident, its date and a count of the others @slow', () => {
     const [top, ...rest] = auditIncidents();
     const { overview } = explore(logs);
     assert.equal(bannerOf(overview), `${top?.headline} and ${rest.length} more`);
@@ -69,7 +69,7 @@ describe('the incidents in the explorer', () => {
     }
   });
 
-  it('mark no routine event, and name the step in the details', () => {
+  it('mark no routine event, and name the step in the details @slow', () => {
     const model = explore(logs);
     atOnce(model.search('opcode:CN_BACKUP_END'));
     assert.deepEqual(
@@ -82,7 +82,7 @@ describe('the incidents in the explorer', () => {
     assert.match(textOf(fact?.value), /^Step (\d) of \1 · signing_app exported key 262155, after /);
   });
 
-  it('are limited to those that match the search', () => {
+  it('are limited to those that match the search @slow', () => {
     const model = explore(logs);
     const bannerFor = (search: string) => bannerOf(atOnce(model.search(search)));
     assert.equal(bannerFor('opcode:CN_BACKUP_END'), '');
@@ -96,7 +96,7 @@ describe('the incidents in the explorer', () => {
     );
   });
 
-  it('leave out what was reviewed or excepted', () => {
+  it('leave out what was reviewed or excepted @slow', () => {
     const [first, ...rest] = auditIncidents();
     const rules = withException(withReview('{}', first!, 'Planned'), {
       rule: 'key-imported',

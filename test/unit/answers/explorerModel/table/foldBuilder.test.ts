@@ -9,7 +9,7 @@ import { orderByAction } from '../../../../../src/answers/explorerModel/table/ev
 import { recordLogs, smallCluster, simulateWork } from '../../../../fixtures/cluster/clusterStory';
 
 describe('folding', () => {
-  it('gives the same lines whatever the step size', () => {
+  it('gives the same lines whatever the step size @slow', () => {
     const cluster = smallCluster(5, false);
     for (let round = 0; round < 40; round++) {
       simulateWork(cluster, 10);

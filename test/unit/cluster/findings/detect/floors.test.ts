@@ -89,7 +89,7 @@ describe('the minimum level for routine exports of older keys', () => {
     assert.deepEqual(alarms(verdict), ['medium key-exported', 'medium key-exported']);
   });
 
-  it('still applies in a later period, but fails no further nightly run with a baseline', () => {
+  it('still applies in a later period, but fails no further nightly run with a baseline @slow', () => {
     const cluster = play((simulated) => steal(simulated, 8, 4));
     const late = auditEvents(cluster.events, {}, { from: daysBefore(cluster, 5) });
     assert.deepEqual([alarms(late), failingNights(cluster, 20)], [['medium key-exported'], 0]);
@@ -258,7 +258,7 @@ describe('the minimum level for a slow password spray', () => {
     assert.equal(failingNights(cluster, 7), 0);
   });
 
-  it('fails a nightly run if the spray gets much faster, or begins again', () => {
+  it('fails a nightly run if the spray gets much faster, or begins again @slow', () => {
     assert.ok(failingNights(sprays([20, 24], [5 * 8, 3]), 5) > 0);
     assert.ok(failingNights(sprays([16, 6], [1, 240], [24, 6]), 6) > 0);
   });

@@ -27,14 +27,14 @@ describe('a damaged archive among the logs', () => {
   }
 
   for (const stored of ['alone-0.4.0', 'mixed-0.4.0', 'alone-0.5.0', 'mixed-0.5.0']) {
-    it(`is closed by the review and baseline ${stored}, but a second one with the same name is not`, async () => {
+    it(`is closed by the review and baseline ${stored}, but a second one with the same name is not @slow`, async () => {
       assert.deepEqual(await auditWith(stored), [0, 0]);
       fs.cpSync(pathOf('logs/download.zip'), pathOf('logs/next/download.zip'));
       assert.deepEqual(await auditWith(stored), [2, 2]);
     });
   }
 
-  it('stays closed when a sound archive is added, but hides no other damaged file', async () => {
+  it('stays closed when a sound archive is added, but hides no other damaged file @slow', async () => {
     fs.cpSync(pathOf('more/sound.zip'), pathOf('logs/sound.zip'));
     assert.deepEqual(await auditWith('alone-0.4.0'), [0, 0]);
     fs.cpSync(pathOf('more/cut.gz'), pathOf('logs/cut.gz'));

@@ -192,7 +192,7 @@ describe('users who are locked out by new passwords', () => {
 describe('the reviews and baselines of version 0.3.0 for three incidents that are now one', () => {
   const reviews = reviewsOf('failing-job');
 
-  it('close the incident only if each of the three was reviewed', () => {
+  it('close the incident only if each of the three was reviewed @slow', () => {
     const without = (at: number) =>
       auditScenario(failingJob, { reviews: reviews.toSpliced(at, 1) });
     assert.deepEqual(

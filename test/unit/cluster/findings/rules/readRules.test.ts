@@ -27,7 +27,7 @@ function ruleFile(rule: object, more: object = {}): string {
 }
 
 describe('a rules file', () => {
-  it('adds rules, replaces some, and turns others off', () => {
+  it('adds rules, replaces some, and turns others off @slow', () => {
     const text = ruleFile({}, { levels: { 'key-deleted': 'high', 'dormant-user': 'off' } });
     const { rules } = readRules(`\ufeff// of the security team\n${text}`);
     assert.deepEqual(schemaFaults('rules', text), []);

@@ -205,7 +205,7 @@ describe('client lines that are recognised by a pattern', () => {
     assert.ok(all.every((line, row) => line.includes(log.samples[log.kinds[row]!]!.level!)));
   });
 
-  it('get the same time as from the decoder on any date', () => {
+  it('get the same time as from the decoder on any date @slow', () => {
     const twoDigits = (number: number) => String(number).padStart(2, '0');
     const dated = [2000, 2023, 2024, 2099, 2100].flatMap((year) =>
       Array.from({ length: 14 * 33 }, (_, at) =>

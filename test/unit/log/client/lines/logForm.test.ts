@@ -123,7 +123,7 @@ describe('detecting a client log by its evidence of CloudHSM', () => {
     });
   }
 
-  it('rejects 8,000 errors with random request ids, and accepts them with one PKCS #11 error', async () => {
+  it('rejects 8,000 errors with random request ids, and accepts them with one PKCS #11 error @slow', async () => {
     const lines = Array.from({ length: 8000 }, (_, index) => {
       const id = createHash('sha512')
         .update(String(index))

@@ -20,7 +20,7 @@ const chunkSizes = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, ma
 describe('flat JSON', () => {
   const isAudit = ({ message }: StoredEvent): boolean => message.startsWith('Time');
 
-  it('is read as the event that it was made from, including unknown keys', () => {
+  it('is read as the event that it was made from, including unknown keys @slow', () => {
     const events = sampleEvents().filter(isAudit);
     for (const indent of [0, 2]) {
       const content = events
@@ -185,7 +185,7 @@ describe('this product’s own exports', () => {
     });
   }
 
-  it('are read back as the same events from JSON lines, in any member order', () => {
+  it('are read back as the same events from JSON lines, in any member order @slow', () => {
     assert.deepEqual(roundTrip(lines.join('\n')), lines);
     const reversed = lines.map((line) => {
       return JSON.stringify(

@@ -21,7 +21,7 @@ function messages(lines: readonly string[]): readonly string[] {
 }
 
 describe('null placeholders', () => {
-  it('are treated as empty cells, whatever a database or a data frame writes', () => {
+  it('are treated as empty cells, whatever a database or a data frame writes @slow', () => {
     for (const placeholder of ['NULL', 'null', 'NaN', 'None', 'n/a', '\\N', '-']) {
       const written = table.map((line) => line.replace(/,(?=[,\r])/g, `,${placeholder}`));
       assert.deepEqual(messages(written), messages(table), placeholder);

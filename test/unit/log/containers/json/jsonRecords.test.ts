@@ -62,7 +62,7 @@ describe('lines that grep took from a JSON response', () => {
 });
 
 describe('event lines in quotes', () => {
-  it('are joined into their events', () => {
+  it('are joined into their events @slow', () => {
     const events = sampleEvents().filter(({ message }) => message.startsWith('Time'));
     const lines = events.flatMap(({ message }) => [...message.split('\n'), '']);
     for (const end of ['', ',']) {

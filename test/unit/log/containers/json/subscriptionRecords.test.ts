@@ -78,7 +78,7 @@ describe('the fast path for subscription records', () => {
   });
 
   for (let seed = 1; seed <= caseCount(12); seed++) {
-    it(`gives the same events, locations and notes as the general reader, with random damage (${seed})`, () => {
+    it(`gives the same events, locations and notes as the general reader, with random damage (${seed}) @slow`, () => {
       const random = seededRandom(seed);
       const records = randomRecords(seed);
       const sizes = [1 << 16, 700, 99];
@@ -89,7 +89,7 @@ describe('the fast path for subscription records', () => {
       }
     });
 
-    it(`gives the same events as the general reader inside Lambda events (${seed})`, () => {
+    it(`gives the same events as the general reader inside Lambda events (${seed}) @slow`, () => {
       const random = seededRandom(seed);
       const records = randomRecords(seed).map((one) =>
         random.chance(0.3) ? mutate(random, one) : one,

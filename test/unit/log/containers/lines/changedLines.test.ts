@@ -134,7 +134,7 @@ describe('lines that a tool has changed', () => {
 });
 
 describe('a few prefixed lines before one of several megabytes', () => {
-  it('yield their event', () => {
+  it('yield their event @slow', () => {
     const time = 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812';
     const event = `${time}\nSequence No : 0x1\nOpcode : CN_LOGIN (0xd)`;
     const { container, records } = readBytes(`${event.replace(/^/gm, '> ')}\n\n${'x'.repeat(5e6)}`);

@@ -9,7 +9,7 @@ const stored = events.map(({ message }) => message);
 
 describe('JSON with a prefix on each line', () => {
   for (const [what, prefix] of Object.entries(linePrefixes)) {
-    it(`is read in any format, with the location of each event: ${what}`, () => {
+    it(`is read in any format, with the location of each event: ${what} @slow`, () => {
       for (const { title, write, reread } of recordForms) {
         const json = write(events).toString();
         if (!/^[{[]/.test(json) || reread === undefined) continue;

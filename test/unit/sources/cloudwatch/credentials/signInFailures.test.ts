@@ -259,7 +259,7 @@ describe('a sign-in', () => {
       });
     }
 
-    it(`with ${kind} names the service that cannot be reached without a network`, async () => {
+    it(`with ${kind} names the service that cannot be reached without a network @slow`, async () => {
       await files.writeConfig(`[profile p]\n${await settings()}`);
       const region = service === 'IAM Identity Center' ? 'eu-north-1' : 'eu-west-1';
       const { message } = await failureOf(sourceIn('eu-west-1').clusters());
@@ -314,7 +314,7 @@ describe('a sign-in', () => {
     });
   }
 
-  it('says that a FIPS host does not exist only where AWS lists none', async () => {
+  it('says that a FIPS host does not exist only where AWS lists none @slow', async () => {
     await files.writeConfig(`[profile p]\n${keys}use_fips_endpoint = true\n`);
     const missing = await failureOf(sourceIn('eu-west-1').clusters());
     assert.equal(missing.summary?.cause, 'No FIPS endpoint');

@@ -18,7 +18,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
     return series.find((one) => one.metric === metric && one.hsm === hsm);
   }
 
-  it('fetches all metrics of all HSMs with one GetMetricData request', async () => {
+  it('fetches all metrics of all HSMs with one GetMetricData request @slow', async () => {
     const found = await served.source().metrics(cluster, lastDay);
 
     assert.deepEqual(served.operations, ['ListMetrics', 'GetMetricData']);
@@ -249,7 +249,7 @@ describe('the metrics of a cluster, read from CloudWatch', () => {
     await other.stop();
   });
 
-  it('fetches a full cluster in one call, and splits a request that exceeds the limit', async () => {
+  it('fetches a full cluster in one call, and splits a request that exceeds the limit @slow', async () => {
     const all = await startEndpoint({ clock: served.clock });
     const points = [[sampleNowMs - hourMs, 7]] as const;
     const names = Array.from({ length: 28 }, (_, index) => `hsm-${index}`);

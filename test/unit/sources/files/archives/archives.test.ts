@@ -152,7 +152,7 @@ describe('An archive', () => {
   });
 
   for (const name of ['gnutar-gnu-sparse.tgz', 'gnutar-pax-sparse.tgz']) {
-    it(`rejects only the sparse log in ${name}, and continues after a sparse lastlog`, async () => {
+    it(`rejects only the sparse log in ${name}, and continues after a sparse lastlog @slow`, async () => {
       const { stderr } = await runOnDisk(['summary', toolArchive(name)]);
       assert.match(stderr, /cannot read \S+holes\.log: it is a sparse file/);
       const after = createNodeDisk();

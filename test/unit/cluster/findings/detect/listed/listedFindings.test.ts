@@ -134,7 +134,7 @@ describe('a list of keys that is compared with the log', () => {
     assert.match(reason(verdict, 'key-not-logged'), /does not match the current keys/);
   });
 
-  it('says why each of its rules could not be tested', () => {
+  it('says why each of its rules could not be tested @slow', () => {
     const mismatchedList = keyList(paymentsKeys(kept, deleted, 5));
     const assertUntested = (verdict: Verdict, id: string, why: RegExp): void => {
       assert.match(reason(verdict, id), why);
