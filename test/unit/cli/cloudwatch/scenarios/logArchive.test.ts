@@ -37,8 +37,9 @@ describe('a log archive account, which holds a log group under a longer name', (
     assert.deepEqual([code, stdout, stderr.split('\n').at(-2)], [0, '', `cloudhsm-logs: ${copy}`]);
   });
 
-  it('hears the usual message if it may not list log groups', async () => {
+  it('hears the usual message if it may list neither log groups nor clusters', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeClusters' });
     assert.match((await run(['streams'])).stderr, /does not exist .* may have been deleted/);
   });
 });
