@@ -166,7 +166,7 @@ describe('the hovers of the events that AWS documents', () => {
       /Exported\s+on .*2026, \d\d:\d\d .*, by billing \(inferred\)/,
     );
     await link.click();
-    await window().waitForEditor('cluster-twohsms2345');
+    await window().page.locator('.tab.active', { hasText: 'cluster-twohsms2345' }).waitFor();
     await explorer.waitForSelection('Exported key');
   });
 
