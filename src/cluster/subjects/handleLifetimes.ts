@@ -3,6 +3,7 @@ import type { ShapeFacts } from '../../log/scan/shape';
 import type { AuditLog } from '../../log/table/auditLog';
 import { toExactNumber } from '../../log/text/exactNumber';
 import type { ClusterRecord } from '../record/clusterRecord';
+import { readOtherKey } from '../record/commands';
 import { toEventRef } from '../record/recordLog';
 import { hsmOfRow } from '../record/replay/bootEvents';
 import { none } from '../record/tables/columns';
@@ -74,7 +75,7 @@ class HandleLifetimes {
   private readonly groupsOf = memoize((lifetime: number) => this.groupByAction(lifetime));
 
   constructor(
-    handle: bigint,
+    private readonly handle: bigint,
     { log, logNumber, row }: ViewedEvent,
     private readonly cluster: ReplayedLogs | undefined,
   ) {
@@ -84,7 +85,7 @@ class HandleLifetimes {
     this.commands = new HandleCommands(handle, log.table.kind(row), logs, cluster?.record);
     this.lifetimes = new Int32Array(this.commands.length);
     if (cluster === undefined) this.splitAtCreations();
-    else this.splitByRecord(handle, cluster.record);
+    else this.splitByRecord(cluster.record);
   }
 
   lifetimeOf({ logNumber, row }: ViewedEvent): HandleLifetime {
@@ -97,7 +98,9 @@ class HandleLifetimes {
     const other = (index = own) => (isOther(index) ? this.eventAt(index) : undefined);
     const recorded = (change: Change | undefined) => change && commands.find(change.event);
     const findFirst = (...actions: readonly (HandleAction | undefined)[]) =>
-      groups.find(([first = 0]) => actions.includes(completedActionOf(this.factsAt(first))))?.[0];
+      groups
+        .find(([first = 0]) => actions.includes(completedActionOf(this.factsAt(first))))
+        ?.find((index) => this.isLikelyTarget(index));
     const key = lifetime === none ? undefined : cluster?.record.keys.at(lifetime);
     return {
       otherCount: count - 1,
@@ -110,6 +113,12 @@ class HandleLifetimes {
       isReused: count < commands.length,
       spansLogs: cluster !== undefined && cluster.logs.length > 1,
     };
+  }
+
+  /** False if a command prints two handles, and more likely ran on the other. */
+  private isLikelyTarget(index: number): boolean {
+    const { log, row } = this.eventAt(index);
+    return readOtherKey(log.table, row) !== toExactNumber(this.handle);
   }
 
   private eventAt(index: number): HandleEvent {
@@ -125,9 +134,10 @@ class HandleLifetimes {
     return facts;
   }
 
-  private splitByRecord(handle: bigint, { keys, logs }: ClusterRecord): void {
+  private splitByRecord({ keys, logs }: ClusterRecord): void {
     const { logNumbers, rows, times } = this.commands;
-    keys.assign(toExactNumber(handle), times, this.lifetimes, (index) => {
+    const refOf = (index: number) => toEventRef(logNumbers[index] ?? 0, rows[index] ?? 0);
+    keys.assign(toExactNumber(this.handle), times, this.lifetimes, refOf, (index) => {
       const log = logs[logNumbers[index] ?? 0];
       return log && hsmOfRow(log, rows[index] ?? 0);
     });

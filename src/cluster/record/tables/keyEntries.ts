@@ -1,5 +1,6 @@
 import { lastNotAbove } from '../../../log/collections/binarySearch';
 import type { ExactNumber } from '../../../log/text/exactNumber';
+import type { EventRef } from '../recordLog';
 import type { Hsm } from './hsms';
 import { KeyIs, type KeyColumns } from './keyColumns';
 import type { KeyEntry, KeyOrigin } from './keys';
@@ -50,6 +51,7 @@ export class KeyEntries extends RowViews<KeyEntry> {
     handle: ExactNumber,
     timesUsecs: Float64Array,
     found: Int32Array,
+    refOf: (event: number) => EventRef,
     hsmOf: (event: number) => string | undefined,
   ): void {
     const { columns } = this;
@@ -70,7 +72,11 @@ export class KeyEntries extends RowViews<KeyEntry> {
           key = last;
         lastOnHsm.set(hsm, key);
       }
-      found[event] = key;
+      // The next key may have the same time as a deletion, or an earlier one if the clock was set back.
+      const previous = keys[Math.max(from, next - 2)] ?? 0;
+      const deletesPrevious =
+        columns.end.at(previous) === refOf(event) && !columns.is(previous, KeyIs.replaced);
+      found[event] = deletesPrevious ? previous : key;
     }
   }
 

@@ -105,6 +105,24 @@ describe('the history in a key’s hover', () => {
     }
   });
 
+  it('leaves a deletion with its key, even if the next key’s time is no later', () => {
+    for (const second of [20, 15]) {
+      const set = scripted(
+        '10 a 1.1 GENERATE_KEY 7',
+        '20 a 1.1 DESTROY_OBJECT 7',
+        `${second} a 1.1 GENERATE_KEY 7`,
+        '30 a 1.1 WRAP_KEY 7',
+      );
+      assert.deepEqual(historyAt(set, 1), [reused, 'Created on 10']);
+      assert.deepEqual(historyAt(set, 3), [reused, `Created on ${second}`]);
+    }
+  });
+
+  it('does not call a key deleted if the command more likely deleted another', () => {
+    const set = commands('WRAP_KEY 7 !198', 'TOMBSTONE_OBJECT 7 | Key Handle : 9');
+    assert.deepEqual(historyAt(set, 0).slice(1), ['Deletion of this or another key on 1']);
+  });
+
   it('keeps apart the session keys that two HSMs have under one handle', () => {
     const set = scripted(
       '0 a 1.1 GENERATE_KEY 7',
