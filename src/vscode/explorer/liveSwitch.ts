@@ -141,6 +141,8 @@ export class LiveSwitch {
   /** @param mode omit to restart in the same mode after a failure */
   set(mode = this.mode): void {
     if (mode === 'paused' && this.mode === 'off') return;
+    // The billed session would start unannounced, whenever the connection is back.
+    if (mode === 'on' && this.loading.isSuspended) return;
     if (this.mode === 'off' && mode !== 'off') {
       this.tracker = new ArrivalTracker(
         msToUsecs(this.document.source.nowMs()),
