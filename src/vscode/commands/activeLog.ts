@@ -9,6 +9,7 @@ import {
 import { eventStart, responseStart } from '../editor/eventRange';
 import { auditLanguage, isAudit } from '../platform/languageIds';
 import { maxSyncedBytes } from '../editor/largeTabs';
+import { activeExplorerUri } from '../explorer/editorTabs';
 import type { ExplorerTab } from '../explorer/explorerTab';
 import { eventIdOfRow } from '../../answers/explorerModel/columns/eventIds';
 import { HumanError } from '../../sources/humanError';
@@ -57,11 +58,23 @@ export async function getActiveLog(
 ): Promise<ActiveLog> {
   const tab = context.activeExplorer();
   if (tab !== undefined) return readExplorer(tab);
+  refuseDeadExplorer();
   const editor = vscode.window.activeTextEditor;
   const active =
     editor && ((await readDecodedView(editor, context)) ?? readRawLog(editor, context));
   if (active === undefined) throw await noLogError(noLogMessage);
   return active;
+}
+
+/**
+ * Call it when there is no `activeExplorer`, so that a command does not ignore the search that the user sees.
+ * @throws HumanError if the active tab is an explorer of an earlier extension host
+ */
+export function refuseDeadExplorer(): void {
+  if (vscode.window.activeTextEditor === undefined && activeExplorerUri() !== undefined)
+    throw new HumanError(
+      vscode.l10n.t('This tab is not being updated. Run CloudHSM: Reload Events, then try again.'),
+    );
 }
 
 /**

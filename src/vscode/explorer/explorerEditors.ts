@@ -190,15 +190,17 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
 
   /** Gives each tab of a URI a successor with its state. The active one opens last, and gets the request. */
   private replace(uri: vscode.Uri, request: TabRequest): Promise<void> {
-    const successors = findEditorTabs(uri).map(({ group: { viewColumn: column } }, index) => ({
-      column,
+    const successors = findEditorTabs(uri).map(({ group, isPinned }, index) => ({
+      column: group.viewColumn,
+      isPinned,
       request: index === 0 ? request : {},
-      inherited: this.states.get({ uri: uri.toString(), column }),
+      inherited: this.states.get({ uri: uri.toString(), column: group.viewColumn }),
     }));
     return replaceEditorTabs(uri, async () => {
       for (const successor of successors.toReversed()) {
         this.openings.set(uri.toString(), successor);
         await openEditorTab(uri, successor.column);
+        if (successor.isPinned) await vscode.commands.executeCommand('workbench.action.pinEditor');
       }
     });
   }

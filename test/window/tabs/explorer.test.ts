@@ -169,6 +169,7 @@ function createCloudWatchTests(
       await lab.connect(undefined);
       await waitForCount(events, '.*There is no connection');
       await lab.waitForBilledSessions(0);
+      await explorer.page.getByRole('button', { name: 'Live', exact: true }).click();
       await lab.connect(lab.endpoint);
       await waitForCount(events, '(?!.*There is no connection).*Polling');
       await lab.connect(lab.otherAccount);
@@ -211,12 +212,17 @@ describeTabKind('an explored file', (lab) => {
     refused: 'A file needs no AWS.',
     async hostRestarted() {
       await openWithState();
+      await window().runCommand('View: Pin Editor');
       await lab.hide();
       await lab.restartHost();
       await lab.clickTab(labFile);
       await notice().waitFor();
+      await editorAction(window(), 'Show as Text');
+      await window().notification('Reload Events, then try again');
       await reloadEvents();
       await waitForState();
+      await window().page.locator('.tab.sticky', { hasText: labFile }).waitFor();
+      await window().runCommand('View: Unpin Editor');
       assert.deepEqual(await window().tabs(), [labFile, 'notes.txt']);
     },
     fetchFailed: 'The test of a deleted file has a read that fails, and then one that succeeds.',

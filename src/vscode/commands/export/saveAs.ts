@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { writeFileAtomically } from '../../files/atomicFiles';
 import { baseName } from '../../addresses/tabName';
 import { findOpenDocument } from '../../platform/openTexts';
+import { refuseDeadExplorer } from '../activeLog';
 import type { CommandFactory } from '../context';
 import { exportEvents } from './exportEvents';
 import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';
@@ -9,6 +10,7 @@ import { askForTarget, proposeFolder, offerToOpen } from './exportTarget';
 /** Exports the events of an explorer, or saves a copy of a virtual text. */
 export const saveAs: CommandFactory = (context) => async (uri: vscode.Uri) => {
   if (context.activeExplorer() !== undefined) return exportEvents(context)();
+  refuseDeadExplorer();
   // The folder of a scratch text is deleted with its tab.
   const folder = proposeFolder(uri.scheme === 'file' ? undefined : uri);
   const target = await askForTarget(vscode.l10n.t('Save a copy'), folder, baseName(uri));

@@ -3,7 +3,7 @@ import type { LogRow } from '../../../answers/input/namedLog';
 import { type DecodedAddress, decodedViewUri } from '../../addresses/decodedAddress';
 import { explorerUri } from '../../addresses/explorerAddress';
 import { HumanError } from '../../../sources/humanError';
-import { findCursorEvent } from '../activeLog';
+import { findCursorEvent, refuseDeadExplorer } from '../activeLog';
 import type { CommandContext, CommandFactory } from '../context';
 import { activeLogTextUri, decodedAddressOf } from './explorerTarget';
 
@@ -22,6 +22,7 @@ export const openAsText: CommandFactory = (context) => async (chosen?: vscode.Ur
     await openDecodedText(context, { sources, search: tab.fixedSearch }, events.at(at));
     return;
   }
+  refuseDeadExplorer();
   const uri = chosen ?? activeLogTextUri();
   if (uri === undefined)
     throw new HumanError(vscode.l10n.t('Open an audit log or the explorer first.'));
