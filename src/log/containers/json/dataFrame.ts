@@ -7,11 +7,11 @@ type FrameRow = ReadonlyMap<string, JsonValue>;
 /**
  * Turns a table that is saved by column into rows; empty for any other value. A column is a list, or an object
  * with a key for each row, as pandas writes it: `{"logStream": {"0": …, "1": …}, "message": {"0": …, "1": …}}`.
+ * A scalar beside the columns is in no row.
  */
 export function readFrameRows({ members }: JsonValue): readonly FrameRow[] {
-  if (members.size < 2) return [];
-  const columns = [...members.values()];
-  if (columns.some(({ isLeaf }) => isLeaf)) return [];
+  const columns = [...members.values()].filter(({ isLeaf }) => !isLeaf);
+  if (columns.length < 2) return [];
   // Lists of different lengths do not line up, and a search engine puts each field of one record into a list.
   const lengths = new Set(columns.map(({ elements }) => elements.length));
   if (lengths.size > 1 || lengths.has(1)) return [];

@@ -5,6 +5,7 @@ import {
   mayNameOrigin,
   findOriginInCells,
   findRecordOrigin,
+  mergeOrigins,
   type RecordOrigin,
 } from '../fields/recordOrigin';
 import { isFieldAlone } from '../records/splitEvents';
@@ -107,7 +108,7 @@ function failedRecord({ members }: JsonValue): readonly Payload[] {
   return isFailure && value?.type === 'string' ? [{ kind: 'packed', value }] : [];
 }
 
-/** A table that is saved by column, if another column names the streams of its messages. */
+/** A table that is saved by column, if another column names the streams of its messages, and no event is elsewhere. */
 function dataFrame(value: JsonValue): readonly Payload[] {
   const rows = readFrameRows(value);
   if (rows.length === 0) return [];
@@ -120,8 +121,31 @@ function dataFrame(value: JsonValue): readonly Payload[] {
     const messages = [...row].flatMap(([name, cell]) => (messageColumns.has(name) ? cell : []));
     return messages.length === 0 ? [] : asMessages(messages, originBeside(messages, row));
   });
-  const hasStreams = payloads.some(({ origin }) => origin?.stream !== undefined);
-  return hasStreams ? payloads.sort((one, other) => one.value.start - other.value.start) : [];
+  const named = payloads.filter(({ origin }) => origin?.stream !== undefined);
+  if (named.length === 0) return [];
+  const scalars = new Map([...value.members].filter(([, { isLeaf }]) => isLeaf));
+  // The tags of a record may by chance be as many as its messages.
+  const mayBeTags = named.length < payloads.length && named.every(({ origin }) => origin?.isGuess);
+  if (scalars.size > 0 && (mayBeTags || isEventItself(scalars))) return [];
+  const cells = rows.flatMap((row) => [...row].filter(([name]) => !messageColumns.has(name)));
+  if ([...scalars, ...cells].some(([, one]) => hasPayload(one))) return [];
+  const shared = originBeside([], scalars);
+  for (const one of payloads) one.origin = mergeOrigins(one.origin ?? {}, shared);
+  return payloads.sort((one, other) => one.value.start - other.value.start);
+}
+
+/** Whether an object has a message or the fields of an event among its own members. */
+function isEventItself(members: ReadonlyMap<string, JsonValue>): boolean {
+  return (
+    ['message', '@message', 'op_code'].some((name) => members.has(name)) ||
+    rebuildEvent(flattenMembers(members)) !== undefined
+  );
+}
+
+/** Whether a value has a known form, at any depth. */
+function hasPayload(value: JsonValue): boolean {
+  const children = [...value.elements, ...value.members.values()];
+  return children.some(hasPayload) || (value.string !== '' && readForm(value).length > 0);
 }
 
 /** Members that mark an object with a `message` as a CloudWatch Logs event. */

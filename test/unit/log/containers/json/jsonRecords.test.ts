@@ -224,6 +224,7 @@ describe('a data frame that is saved by column', () => {
     indexed(cells.map((value) => ({ field, value })));
   const frames = {
     'numbered rows': { logStream: indexed(streams), message: indexed(messages) },
+    'scalars beside the columns': { group: 'x', hsm: streams, text: messages, next: '', rows: 4 },
     'lists, the messages first': { text: messages, hsm: streams },
     'the cells of Logs Insights': [pairs('@logStream', streams), pairs('@message', messages)],
   };
@@ -236,6 +237,31 @@ describe('a data frame that is saved by column', () => {
       );
     });
   }
+
+  it('takes the cluster from a scalar', () => {
+    const frame = { logGroup: '/aws/cloudhsm/cluster-aaaaaaaaaaa', hsm: streams, text: messages };
+    assert.deepEqual(
+      readBytes(JSON.stringify(frame)).records.map(({ cluster, stream }) => [cluster, stream]),
+      streams.map((stream) => ['cluster-aaaaaaaaaaa', stream]),
+    );
+  });
+
+  const [extra, ...others] = messages;
+  const places = { 'a scalar': extra, 'a nested cell': others.map(() => ({ text: extra })) };
+  for (const [place, more] of Object.entries(places)) {
+    it(`keeps an event in ${place}`, () => {
+      const { records } = readBytes(JSON.stringify({ hsm: streams.slice(1), text: others, more }));
+      assert.ok(records.some(({ message }) => message === extra));
+    });
+  }
+
+  it('does not take the tags of a record for a column', () => {
+    const record = { timestamp: 1, tags: ['prod', streams[0]], message: messages.slice(0, 2) };
+    assert.deepEqual(
+      readBytes(JSON.stringify(record)).records.map(({ stream }) => stream),
+      [streams[0], streams[0]],
+    );
+  });
 
   it('takes no names from a list of another length', () => {
     const { records } = readBytes(JSON.stringify({ hsm: streams.slice(1), text: messages }));
