@@ -2,6 +2,8 @@ import * as l10n from '@vscode/l10n';
 import type { Fault } from '../../cluster/findings/activity/faults';
 import { findIrregularEvents, type Irregularity } from '../../log/table/irregularity';
 import { appendCompactly, getOrAdd } from '../../log/collections/maps';
+import { describeDamage } from '../../log/containers/notes/describeDamage';
+import { pythonMessage } from '../../log/containers/refusedFiles';
 import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
 import { countLineEnds } from '../../log/syntax/textPositions';
 import { printable } from '../../log/text/printable';
@@ -99,7 +101,13 @@ export class FileTally {
     if (events === undefined) return;
     if (isOfGroup)
       yield ['other-form', l10n.t('some of its events are in an unknown form, and are not read.')];
-    else if (this.unread.length === 0) yield ['damaged', otherFormMessage(events.line)];
+    else if (this.unread.length === 0) {
+      const sentence =
+        this.events === 0 && pythonMessage.test(events.text)
+          ? describeDamage({ location: undefined, damage: 'pythonCells' })
+          : otherFormMessage(events.line);
+      yield ['damaged', sentence];
+    }
   }
 
   private *addIrregularEvents(batch: EventBatch): Iterable<UnreadEvents> {

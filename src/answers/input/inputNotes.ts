@@ -193,6 +193,8 @@ export class InputNotes {
       error instanceof DamagedFile ? error.notes : [describeReadError(tally, error, file)];
     const isOfData = error instanceof DamagedFile && !(error instanceof UnfetchedParts);
     for (const reason of reasons) {
+      // The tally and the reader may find the same cause.
+      if (isOfData && reason === tally.unread[0]) continue;
       tally.unread.push(reason);
       this.add(isOfData ? 'damaged' : 'unread', file, reason);
     }

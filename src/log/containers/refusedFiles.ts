@@ -19,7 +19,7 @@ function isAzure({ text, isJson }: ContainerHead): boolean {
 }
 
 /** An event as a value in a printed Python dictionary. */
-const pythonMessage = /': '(?:\\n)?Time ?:/;
+export const pythonMessage = /': '(?:\\n)?Time ?:/;
 
 /** Unsupported formats, parts of which may look like events. */
 export const refusedFiles: readonly Container[] = [
@@ -30,7 +30,7 @@ export const refusedFiles: readonly Container[] = [
 ];
 
 /** A container that reads nothing and reports the whole file as `damage`. */
-export function createRefusal(damage: Damage, recognises: Container['recognises']): Container {
+function createRefusal(damage: Damage, recognises: Container['recognises']): Container {
   return {
     name: 'refused',
     isText: false,

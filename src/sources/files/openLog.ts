@@ -10,7 +10,7 @@ import {
   createUnwrapper,
 } from '../../log/containers/containers';
 import { ReadResult, type Unwrapped } from '../../log/containers/notes/readResult';
-import { createRefusal, detectUnsupportedFormat } from '../../log/containers/refusedFiles';
+import { detectUnsupportedFormat } from '../../log/containers/refusedFiles';
 import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import type { Unwrapper } from '../../log/containers/unwrapper';
 import { LogSeries } from '../../log/table/indexLog';
@@ -249,9 +249,6 @@ async function recognise(
     const damage = detectUnsupportedFormat(
       fallback.name === 'json' ? head.subarray(0, headLength) : head,
     );
-    // Read as text, the cells would also be reported as a change of form.
-    if (damage === 'pythonCells' && !isOther)
-      return { head, container: createRefusal(damage, () => true) };
     if (damage !== undefined) reading.note({ kind: 'damaged', location: undefined, damage });
     return { head, container: fallback };
   }

@@ -297,6 +297,15 @@ describe('opening a log', () => {
     assert.equal(code, 2);
   });
 
+  it('reads the events that follow long after Python dictionaries @slow', async () => {
+    const printed = storedMessages.map(
+      (text) => `got {'message': '${JSON.stringify(text).slice(1, -1)}'}\n`,
+    );
+    const text = [...printed, 'still waiting\n'.repeat(80_000), ...storedMessages].join('');
+    const { stdout } = await runOnDisk(['decode', write('printed.log', text)]);
+    assert.match(stdout, /CN_LOGIN/);
+  });
+
   it('reports no damage in JSON whose events follow a long column of times', async () => {
     const frame = { timestamp: Array(6000).fill(1_780_390_800_000), message: storedMessages };
     const read = await readAll(await openLog(write('frame.json', JSON.stringify(frame))));
