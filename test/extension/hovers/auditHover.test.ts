@@ -44,6 +44,22 @@ const classic = auditLog(
   clocks,
 );
 
+/** Unlike `classic`, it has no gap that could hide another login. */
+const withoutGap = auditLog(
+  auditText(),
+  ...[
+    { name: 'CN_WRAP_KEY', code: 0x1a },
+    { name: 'CN_DESTROY_OBJECT', code: 0x11 },
+  ].map((opcode, index) =>
+    auditText({
+      sequence: index + 1,
+      opcode,
+      logType: { name: 'MGMT_KEY_DETAILS_LOG', code: 1 },
+      details: { kind: 'keys', secret: 262152, public: 0 },
+    }),
+  ),
+);
+
 const newer = auditLog(
   newerText({
     details: {
@@ -245,14 +261,14 @@ describe('the hover in an audit log', () => {
   });
 
   it('names the sender only on the opcode, above the links', async () => {
-    const document = await writeAndOpen('hover/who.hsmaudit', classic);
+    const document = await writeAndOpen('hover/who.hsmaudit', withoutGap);
     const { visibleText } = await hoverOn(document, 'Opcode : CN_DESTROY_OBJECT');
     assert.match(visibleText, /payments_app \(inferred from the login on line 1\) deleted[^]*---/);
-    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x6')).visibleText, /payments_app/);
+    assert.doesNotMatch((await hoverOn(document, 'Sequence No : 0x2')).visibleText, /payments_app/);
   });
 
   it('lists the other events on a key', async () => {
-    const document = await writeAndOpen('hover/key.hsmaudit', classic);
+    const document = await writeAndOpen('hover/key.hsmaudit', withoutGap);
     const { visibleText } = await hoverOn(document, 'Priv/Secret Key Handle : 262152');
     assert.match(
       visibleText,
