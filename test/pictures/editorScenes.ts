@@ -76,9 +76,13 @@ export async function showFailureHover(window: VSCodeWindow): Promise<Crop> {
   const events = (await readStream()).split(/^(?=Time: )/m);
   const first = events.findIndex((event) => event.includes(response));
   await openRawLog(window, events.slice(first - 1).join(''));
+  // In a narrow window, the hover would overlap the activity bar, and hints would be cut off.
+  const settings = { 'workbench.activityBar.location': 'hidden', 'cloudhsm.inlayHints': 'off' };
+  await askCompanion(window.settingsFile, { settings });
+  await window.page.locator('.part.activitybar').waitFor({ state: 'hidden' });
   await window.page.locator('.codelens-decoration', { hasText: /\d+\sfailed/ }).waitFor();
   assert.match(await window.hover(response), /Wrong password.*What to do/s);
-  return cropToEditor(window);
+  return { ...(await cropToEditor(window)), x: 0, width: window.page.viewportSize()?.width ?? 0 };
 }
 
 export async function showQueryResult(window: VSCodeWindow): Promise<Crop> {

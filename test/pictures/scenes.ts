@@ -38,7 +38,7 @@ export const scenes: Readonly<Record<string, () => Promise<Buffer>>> = {
   'walkthrough/events-light.png': inWindow(showEvents, 740, 600, 'Light Modern'),
   'walkthrough/findings-dark.png': inWindow(showFindings, 740, 640),
   'walkthrough/findings-light.png': inWindow(showFindings, 740, 640, 'Light Modern'),
-  'walkthrough/hover-dark.png': inWindow(showFailureHover, 740, 520),
-  'walkthrough/hover-light.png': inWindow(showFailureHover, 740, 520, 'Light Modern'),
+  'walkthrough/hover-dark.png': inWindow(showFailureHover, 700, 520),
+  'walkthrough/hover-light.png': inWindow(showFailureHover, 700, 520, 'Light Modern'),
   'walkthrough/report.png': takeReportTop,
 };
