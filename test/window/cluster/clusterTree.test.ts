@@ -9,7 +9,8 @@ const silent = 'cluster-klmnopqrst2';
 const busy = 'cluster-uvwxyz23452';
 const logGroup = `/aws/cloudhsm/${id}`;
 const star = '.custom-view-tree-node-item-icon.codicon-star-full';
-const eventTimeMs = Date.UTC(2026, 2, 1, 3, 12);
+/** In a past year, so that the tree shows the same date whenever the test runs. */
+const eventTimeMs = Date.UTC(2025, 2, 1, 3, 12);
 
 describe('the tree of clusters in the window', () => {
   let endpoint: Endpoint;
@@ -64,8 +65,8 @@ describe('the tree of clusters in the window', () => {
     await window().expandTreeRow('prod');
     await waitForDescription(id, /^DEGRADED · expires after 30 days · 2 HSMs/);
     await window().expandTreeRow(id);
-    await waitForDescription('hsm-live', /^Mar 1, 03:12 · us-east-1a$/);
-    await waitForDescription('hsm-gone', /^ended · Mar 1, 03:12$/);
+    await waitForDescription('hsm-live', /^Mar 1, 2025 · us-east-1a$/);
+    await waitForDescription('hsm-gone', /^ended · Mar 1, 2025$/);
     await waitForDescription('hsm-new', /^no log stream yet$/);
     await takePicture(window(), 'tree-facts');
   });
