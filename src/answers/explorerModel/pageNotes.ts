@@ -4,6 +4,8 @@ import type { PageAction, PageNote } from './viewModel';
 export const ReadAction = {
   reload: 'reload',
   reloadFiles: 'reloadFiles',
+  /** The text of loaded rows can no longer be read, so a deleted file cannot keep them. */
+  replaceFiles: 'replaceFiles',
   more: 'more',
   rest: 'rest',
   search: 'searchUnread',

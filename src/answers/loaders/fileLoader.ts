@@ -33,9 +33,11 @@ export class FileLoader implements LogLoader {
   }
 
   request(action: string): void {
-    if (action === ReadAction.reload || action === ReadAction.reloadFiles) this.isStale = true;
-    if (action !== ReadAction.reload) return;
-    // Only the user's reload drops the rows of a deleted file, and only if others remain.
+    const { reload, reloadFiles, replaceFiles } = ReadAction;
+    if (action === reload || action === reloadFiles || action === replaceFiles) this.isStale = true;
+    if (action === replaceFiles) this.readPaths = [];
+    if (action !== reload) return;
+    // The user's reload drops the rows of a deleted file only if others remain.
     const remaining = this.readPaths.filter(existsSync);
     if (remaining.length > 0) this.readPaths = remaining;
   }

@@ -59,6 +59,7 @@ export class FileReading {
   private folder = '';
   private isSingleFile = false;
   private readonly holders = new Set<object>();
+  private readonly clientBytes: ReopenedBytes[] = [];
   private fileReleases: readonly (() => void)[] = [];
 
   constructor(
@@ -84,12 +85,14 @@ export class FileReading {
     return release;
   };
 
-  /** Lets the text of large audit logs, which stays on the disk, outlive their deletion until the last `hold` ends. */
+  /** Lets the text of client logs and large audit logs, which stays on the disk, outlive their deletion until the last `hold` ends. */
   keepFiles(): void {
     const files = this.logs.flatMap(({ log: { content } }) =>
       content instanceof FileText && content.bytes instanceof ReopenedBytes ? content.bytes : [],
     );
-    this.fileReleases = files.slice(0, maxKeptFiles).map((file) => file.keep());
+    this.fileReleases = [...files, ...this.clientBytes]
+      .slice(0, maxKeptFiles)
+      .map((file) => file.keep());
   }
 
   /** The lists of keys and users among the files. Each of the `logs` has them too. */
@@ -191,6 +194,7 @@ export class FileReading {
     if (client !== undefined) {
       const { log, isCompressed } = client;
       this.clients.push({ log, name: fileName, origin, isCompressed });
+      if (client.bytes !== undefined) this.clientBytes.push(client.bytes);
       notes.readClient(file.name, log.length);
       if (client.notes.length > 0) notes.failed(file.name, new DamagedFile(client.notes));
       return;

@@ -13,22 +13,31 @@ import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
 import { decodeLineBytes } from '../../log/client/indexing/rowTexts';
 import { HumanError } from '../humanError';
 import { streamClientLog } from './clientPieces';
-import { openBytes, type StoredFile } from './fileBytes';
+import { openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
 import { openLog, type OpenedLog } from './openLog';
 import { hasEventClue } from './packedClue';
 import { VerifiedFile } from './verifiedFile';
+
+interface ClientFile {
+  readonly log: ClientLog;
+  readonly isCompressed: boolean;
+  /** What could not be read. */
+  readonly notes: readonly string[];
+  /** The file, if the text stays on the disk. */
+  readonly bytes: ReopenedBytes | undefined;
+}
 
 /**
  * Indexes a client log. The text of a UTF-8 file stays on the disk; that of a compressed or UTF-16 file is kept.
  *
  * @param options `progress` receives the bytes read so far
- * @returns undefined for a file that is not a client log; `notes` say what could not be read
+ * @returns undefined for a file that is not a client log
  * @throws the error of the file system, or the reason of the signal
  */
 export async function readClientLog(
   stored: StoredFile,
   { signal, progress }: { signal: AbortSignal; progress?: (bytes: number) => void },
-): Promise<{ log: ClientLog; isCompressed: boolean; notes: readonly string[] } | undefined> {
+): Promise<ClientFile | undefined> {
   // Peeking would consume a pipe's bytes.
   if (typeof stored === 'string' && !statSync(stored).isFile()) return undefined;
   // Either settles what the file is, so its container need not be detected.
@@ -62,7 +71,7 @@ export async function readClientLog(
       file.close();
     }
     const log = await inSlices(index.finish(), hostSlicing, signal);
-    return { log, isCompressed: opened.isCompressed, notes };
+    return { log, isCompressed: opened.isCompressed, notes, bytes: verified && file };
   } finally {
     await opened.close();
   }

@@ -81,7 +81,7 @@ export class TabLoading implements vscode.Disposable {
   reloadStale(logs: LoadedLogs | undefined, search: Search): void {
     if (this.isReading || logs !== this.loaded || logs === this.stale) return;
     this.stale = logs;
-    this.loader.request(ReadAction.reloadFiles, search);
+    this.loader.request(ReadAction.replaceFiles, search);
     void this.loadFor(search);
   }
 

@@ -131,6 +131,7 @@ describe('a client log in the explorer', () => {
     rmSync(file);
     await explorer.search.fill('returning 4711');
     await explorer.page.getByRole('button', { name: 'Try Again' }).waitFor();
+    await explorer.waitForCoverage(/820 of 2,480 client lines.*rotated\.log was deleted/);
     writeFileSync(file, clientLog());
     await explorer.waitForCoverage('41 of 124 client lines');
 

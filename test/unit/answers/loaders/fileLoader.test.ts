@@ -81,6 +81,15 @@ describe('files in the explorer', () => {
       return files.read(toSearch(''), (now) => (loaded = now), tab.signal);
     }
 
+    it('drops the rows, and reports the file, once their text cannot be read', async () => {
+      const file = write('audit.log', raw);
+      const files = new FileLoader(() => [file]);
+      await reload(files);
+      rmSync(file);
+      await assert.rejects(reload(files, ReadAction.replaceFiles), /audit\.log/);
+      assert.equal(countOf(loaded), 0);
+    });
+
     it('keep their rows, even on Reload Events, until they are back', async () => {
       const file = write('audit.log', raw);
       const files = new FileLoader(() => [file]);
