@@ -4,7 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { knownClusters } from '../../fixtures/workloads/knownClusters';
 import { launchBrowser } from '../../host/browser';
-import { runCommand } from '../../unit/cli/fakeIo';
+import { runCommand, runOnDisk } from '../../unit/cli/fakeIo';
 import { takePicture } from '../pictures';
 import { useWindow } from '../useWindow';
 
@@ -62,7 +62,7 @@ describe('the printed audit report', () => {
   }
 
   it('keeps each name in the Routine table on one line', async () => {
-    await page.setContent((await runCommand(['audit', '--sample', '--format', 'html'], {})).stdout);
+    await page.setContent((await runOnDisk(['audit', '--sample', '--format', 'html'])).stdout);
     await page.setViewportSize({ width: 658, height: 964 });
     await page.emulateMedia({ media: 'print' });
     const names = await page.evaluate<string[]>(`
