@@ -1,6 +1,11 @@
 import * as vscode from 'vscode';
 import { sourceUrisOf } from '../addresses/decodedAddress';
-import { preserveCursors, preserveScroll, waitForLineCount } from '../streams/editorPositions';
+import {
+  keepTextInSight,
+  preserveCursors,
+  preserveScroll,
+  waitForLineCount,
+} from '../streams/editorPositions';
 import { parseStreamUri } from '../addresses/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { parseTrailUri } from '../addresses/trailAddress';
@@ -36,9 +41,13 @@ export const openStream: CommandFactory = (context) => async (chosen?: StreamNod
   }
   const editor = await vscode.window.showTextDocument(uri, { preview: false });
   // VS Code may have kept the document from before the fetch.
-  await waitForLineCount(editor.document, streams.get(uri)?.text.match(/\r\n?|\n/g)?.length ?? 0);
+  await waitForLineCount(editor.document, countLines(streams, uri));
   revealEnd(editor, context.audit);
 };
+
+function countLines(streams: StreamDocuments, uri: vscode.Uri): number {
+  return streams.get(uri)?.text.match(/\r\n?|\n/g)?.length ?? 0;
+}
 
 /** Scrolls to the newest event, unless the cursor has already been moved. */
 function revealEnd(editor: vscode.TextEditor, audit: AuditDocuments): void {
@@ -64,10 +73,12 @@ export const reloadStream: CommandFactory = (context) => async (target?: vscode.
   } else {
     const targets = findStreamUris(streams, tabUri);
     for (const uri of targets) retryIfFailed(context, uri);
-    await withCancellableProgress(
-      vscode.l10n.t('Fetching the newest events of {0}', targetName(targets)),
-      (signal) => Promise.all(targets.map((uri) => streams.reload(uri, signal))),
-    );
+    const reload = () =>
+      withCancellableProgress(
+        vscode.l10n.t('Fetching the newest events of {0}', targetName(targets)),
+        (signal) => Promise.all(targets.map((uri) => streams.reload(uri, signal))),
+      );
+    await keepTextInSight(targets, reload, (uri) => countLines(streams, uri));
   }
   if (unopened !== undefined) await openAgain(unopened);
 };

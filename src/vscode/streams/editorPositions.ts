@@ -54,6 +54,29 @@ async function restoreCursor(editor: vscode.TextEditor): Promise<void> {
 }
 
 /**
+ * Scrolls back to the text if its replacement ends above the bottom of the screen. Otherwise the
+ * editor could look empty.
+ * @param countLines counts those of the new text, as `waitForLineCount` does
+ */
+export async function keepTextInSight(
+  uris: readonly vscode.Uri[],
+  replace: () => Promise<unknown>,
+  countLines: (uri: vscode.Uri) => number,
+): Promise<void> {
+  const shown = editorsOf(uris).map((editor) => ({
+    editor,
+    bottom: editor.visibleRanges.at(-1)?.end.line ?? 0,
+  }));
+  await replace();
+  for (const { editor, bottom } of shown) {
+    const last = countLines(editor.document.uri);
+    if (last >= bottom) continue;
+    await waitForLineCount(editor.document, last);
+    editor.revealRange(new vscode.Range(last, 0, last, 0), vscode.TextEditorRevealType.InCenter);
+  }
+}
+
+/**
  * Waits for a document to catch up with its file, so that their line numbers agree.
  * @param lineCount excludes the empty line after the final newline
  */
