@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { getOrAdd } from '../../log/collections/maps';
 import type { HoldRequest, HeldLogs } from '../decodedText/decodedDocuments';
 import { parseExplorerUri, explorerUri } from '../addresses/explorerAddress';
@@ -168,6 +169,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
         this.states.set({ uri: uri.toString(), column: panel.viewColumn }, state),
       showCluster: (wanted) => this.show(explorerUri(document.address), wanted, panel.viewColumn),
     });
+    this.refreshIfUnshown(tab);
     tab.open(request);
     this.tabs.set(panel, tab);
     const followed = this.host.knownListings.follow(uri, document.source.loading);
@@ -186,6 +188,14 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       'This tab is not being updated, because the extension is not responding. If extensions were restarted, run CloudHSM: Reload Events.',
     );
     showPage(panel, this.host.extensionUri, 'explorer.js', silentHost);
+  }
+
+  /** A text view can keep a cluster loaded, even after its tab has closed. The next explorer must not take that as current. */
+  private refreshIfUnshown({ document: { source }, search }: ExplorerTab): void {
+    const { loader, loaded } = source.loading;
+    const isShown = [...this.tabs.values()].some(({ document }) => document.source === source);
+    if (loader.canFetch && loaded.logs.length > 0 && !isShown)
+      loader.request(ReadAction.reload, search);
   }
 
   /** Gives each tab of a URI a successor with its state. The active one opens last, and gets the request. */
