@@ -29,7 +29,7 @@ import { LoaderWithClients } from '../../answers/loaders/loaderWithClients';
 import { FileLoader } from '../../answers/loaders/fileLoader';
 import { LoaderWithListings } from '../../answers/loaders/loaderWithListings';
 import type { AddedListings } from '../listings/addedListings';
-import { PinnedConnection } from './pinnedConnection';
+import { PinnedConnection } from '../platform/pinnedConnection';
 import { TabLoading } from './tabLoading';
 import type { LoadedLog, LogLoader } from '../../answers/loaders/logLoader';
 import { WatchedSafety } from './watchedSafety';
