@@ -18,8 +18,6 @@ interface Subject {
 export class Completeness {
   /** From this time on, every HSM was heard: no gap, no fault, no missing HSM and no silent one. Unix µs. */
   readonly heardSinceUsecs: number;
-  /** Like `heardSinceUsecs`, but also for a cluster that was scaled down to one HSM. Findings do not rely on that. */
-  private readonly completeSinceUsecs: number;
   private readonly members: readonly Hsm[];
 
   /** @param unseenCopiesUsecs when keys were copied to or from an HSM whose log is absent */
@@ -30,33 +28,21 @@ export class Completeness {
   ) {
     this.members = facts.hsmsAt(atUsecs);
     // Nothing shows when an HSM without a log left the cluster.
-    const since =
+    this.heardSinceUsecs =
       unseenCopiesUsecs.length > 0
         ? Infinity
         : Math.max(
-            findLastGapEnd(facts, atUsecs),
+            findGaplessSince(facts, atUsecs),
             findFaultlessSince(facts, atUsecs),
             ...facts.record.hsms.map((hsm) => findSilenceEnd(facts, hsm, atUsecs)),
           );
-    this.heardSinceUsecs = facts.lacksOtherHsms(atUsecs) ? Infinity : since;
-    this.completeSinceUsecs = this.isScaledDown() ? since : this.heardSinceUsecs;
-  }
-
-  /** Whether one HSM is left, and the logs have the end marker of every other. */
-  private isScaledDown(): boolean {
-    const { facts, members, atUsecs } = this;
-    const others = facts.record.hsms.filter(
-      (hsm) => hsm.firstUsecs <= atUsecs && !members.includes(hsm),
-    );
-    const haveEnded = others.length > 0 && others.every((hsm) => hsm.endedUsecs !== undefined);
-    return facts.canCompareHsms && members.length === 1 && haveEnded;
   }
 
   /** Whether every HSM was heard from the creation on. An HSM that has logged nothing since then was not. */
   isFullyLogged({ made, on }: Subject): boolean {
     return (
       made !== null &&
-      made >= this.completeSinceUsecs &&
+      made >= this.heardSinceUsecs &&
       this.members.every((hsm) => on.includes(hsm.name) || this.facts.wroteAfter(hsm, made))
     );
   }
@@ -64,19 +50,14 @@ export class Completeness {
   /** Whether `on` has all HSMs of a user. Every HSM logs its logins, so they can stand in for its creation. */
   showsAllHsmsOfUser(user: Subject): boolean {
     const isOnAll = this.members.every(({ name }) => user.on.includes(name));
-    return isOnAll ? this.completeSinceUsecs <= this.atUsecs : this.isFullyLogged(user);
+    return isOnAll ? this.heardSinceUsecs <= this.atUsecs : this.isFullyLogged(user);
   }
 }
 
 /** The start of the stretch of log without missing events that ends at a time; Infinity if there is none. */
 export function findGaplessSince(facts: RecordFacts, time: number): number {
-  return facts.lacksOtherHsms(time) ? Infinity : findLastGapEnd(facts, time);
-}
-
-/** Like `findGaplessSince`, for the HSMs that the logs have. */
-function findLastGapEnd(facts: RecordFacts, time: number): number {
   const { isMixed, isFromStart } = facts.record;
-  if (facts.isPart || isMixed) return Infinity;
+  if (facts.isPart || isMixed || facts.lacksOtherHsms(time)) return Infinity;
   return (
     facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.firstUsecs)
   );

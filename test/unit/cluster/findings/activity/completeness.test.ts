@@ -58,14 +58,9 @@ describe('“Never” and the number of HSMs that hold a key', () => {
     ]);
   });
 
-  it('are given after scaling down to one HSM, unless an end marker, an event or an HSM is missing', () => {
-    const ends = ['60 b 0.0 END_MARKER_OPCODE', '61 c 0.0 END_MARKER_OPCODE'];
-    const cellAfter = (...lines: string[]) =>
-      keyCells([...start, ...lines, ...login(day, 'a')])[0]!;
-    assert.match(cellAfter(...ends), /^Never, 1 HSM/);
-    assert.match(cellAfter(ends[0]!), /^Not in log/);
-    assert.match(cellAfter(...ends, '99 a 1.1 -'), /^Not in log/);
-    assert.match(cellAfter(...ends, ...create(99, 8, 'a')), /^Not in log/);
+  it('are withheld after scaling down to one HSM, because the log of a third may be absent', () => {
+    const lines = [...login(0, 'ab'), ...create(1, 7, 'ab'), '60 b 0.0 END_MARKER_OPCODE'];
+    assert.match(keyCells([...lines, ...login(day, 'a')])[0]!, /^Not in log/);
   });
 
   it('are withheld while an HSM misses logins or the copies of new keys', () => {
