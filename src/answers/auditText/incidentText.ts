@@ -27,7 +27,7 @@ export function renderAuditHeader(
   const { clock, isLocal } = style;
   const { record } = facts;
   const [begin, end] = [Math.max(from, record.firstUsecs), Math.min(to, record.lastUsecs)];
-  const isWhole = !record.isMixed && countMissingEvents(facts.gapsBetween(begin, end)) === 0n;
+  const isWhole = !record.isMixed && countMissingEvents(facts.readGapsBetween(begin, end)) === 0n;
   const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
   const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
   // Scripts read the first line of a pipe, which therefore has only the period.

@@ -64,6 +64,7 @@ export function* auditLogs(
   const scope = {
     readAtUsecs: set.readAtUsecs,
     ...period,
+    unread: period.unread ?? set.logs.flatMap(({ unread = [] }) => unread),
     isPart: isPartial,
     faults: [...(yield* collectInputFaults(set)), ...copied],
     observed: [

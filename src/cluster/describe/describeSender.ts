@@ -66,6 +66,9 @@ export function unknownSenderPhrase(context: HoverContext): Phrase | undefined {
   if (sender.why === 'no-login' && categoryOf(name) === 'session') return undefined;
   const isByService =
     sender.why === 'no-login' && isServiceOpcode(name) && name !== 'UNKNOWN_OPCODE';
+  const lacksLogin = !isByService && (sender.why === 'no-login' || sender.why === 'gap');
+  if (lacksLogin && context.unread?.overlaps(-Infinity, context.log.table.timeUsecs(context.row)))
+    return prose('The sender is unknown: the login may be in the time that was not read.');
   return prose(whyUnknown[isByService ? 'service' : sender.why]);
 }
 

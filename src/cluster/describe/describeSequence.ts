@@ -15,6 +15,9 @@ export function sequencePhrase(sequence: bigint, context: HoverContext | undefin
   const gap = findSequenceGap(log, row);
   if (gap === undefined) return [];
   const events = gap.missing === 1n ? l10n.t('1 event') : l10n.t('{0} events', `${gap.missing}`);
+  const since = gap.previous === undefined ? -Infinity : log.table.timeUsecs(gap.previous);
+  if (context.unread?.overlaps(since, log.table.timeUsecs(row)) === true)
+    return prose('The {0} before it may be in the time that was not read.', events);
   if (gap.previous === undefined) return prose('This log lacks the {0} before it.', events);
   if (!mayPrecede(log.table, gap.previous, row))
     return prose('This log lacks the event before it.');

@@ -56,7 +56,8 @@ export function describeHandleHistory(
   if (items.length === 0) return { paragraphs: [lead] };
   const rest = lifetime.otherCount - items.length;
   const more = prose(rest === 1 ? '1 more event' : '{0} more events', formatInteger(rest));
-  const scope = prose(lifetime.spansLogs ? 'In the loaded logs:' : 'In this log:');
+  const whole = lifetime.spansLogs ? 'In the loaded logs:' : 'In this log:';
+  const scope = prose(context.unread?.isEmpty === false ? 'In the loaded part of the log:' : whole);
   return {
     paragraphs: [joinPhrases([lead, scope])],
     list: { items, footer: rest > 0 ? more : [] },

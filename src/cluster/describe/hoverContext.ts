@@ -6,6 +6,7 @@ import type { CommandSender } from '../record/senders';
 import { logOf, toEventRef, rowOf, type EventRef } from '../record/recordLog';
 import type { ReplayedLogs, ViewedEvent } from '../subjects/handleLifetimes';
 import { getSingleLogRecord } from '../subjects/singleLogRecord';
+import type { UnreadTimes } from '../unreadTimes';
 
 /** What a view knows around an event, and how it links to other events. */
 export interface HoverContext extends ViewedEvent {
@@ -18,6 +19,8 @@ export interface HoverContext extends ViewedEvent {
     | undefined;
   /** For the history of keys. Undefined until the logs are replayed, and if they are of several clusters. */
   readonly cluster: ReplayedLogs | undefined;
+  /** For a view that has read only a part of its cluster. */
+  readonly unread?: UnreadTimes;
   /** Formats Unix µs in the view's time zone. The default is UTC, as in the log. */
   readonly formatTime?: (usecs: number) => string;
   readonly names: ClusterNames | undefined;

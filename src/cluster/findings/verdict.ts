@@ -26,6 +26,8 @@ export interface VerdictScope {
   readonly to?: number | undefined;
   /** True if only some of the cluster's logs, or only some of their time, were loaded. */
   readonly isPart?: boolean | undefined;
+  /** The times that were not read, or only searched. No sentence gives a total or an absence for them. */
+  readonly unread?: readonly UsecsRange[] | undefined;
   /** The faults that were found while reading the input. */
   readonly faults?: readonly Fault[] | undefined;
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */

@@ -86,6 +86,7 @@ export class FindingsModel {
     const stories = (name: FindingsListName, all: readonly LocatedIncident[]) =>
       listed(name, all, (one) => buildIncidentView(one, verdict, format), chosen);
     const lookedFor = listPassedRules(verdict).map(({ title }) => ruleText(title));
+    const passed = l10n.t('{0} found nothing', count.rules(lookedFor.length));
     const groups = groupsOf(open, verdict);
     // An all-clear keeps every caveat in sight.
     const isFolded = open.length > 0;
@@ -109,15 +110,13 @@ export class FindingsModel {
             ? listLatestChanges(changes, format)
             : listed('changes', changes, (one) => buildChangeRow(one, 1, format)),
         excepted: listed('excepted', excepted, (one) => buildChangeRow(one, 1, format)),
-        routine: listed('routine', routine, (one) =>
-          buildRoutineRow(one, verdict.facts.record, format),
-        ),
+        routine: listed('routine', routine, (one) => buildRoutineRow(one, verdict.facts, format)),
         notTested: {
           total: count.rules(verdict.notTested.length),
           items: buildUntestedRows(verdict.notTested),
           more: undefined,
         },
-        lookedFor: { total: count.rules(lookedFor.length), items: lookedFor, more: undefined },
+        lookedFor: { total: verdict.facts.unread.limit(passed), items: lookedFor, more: undefined },
         assumptions: formatAssumptions(verdict.assumptions),
         assumed: verdict.assumptions.map(buildAssumptionRow),
       },
@@ -215,7 +214,7 @@ function listLatestChanges(
 }
 
 function describeAllClear(
-  { rules, notTested, isPart, facts: { record } }: Verdict,
+  { rules, notTested, isPart, facts: { record, unread } }: Verdict,
   { incidents, scope, format }: ExplorerFacts,
   { search, found }: SearchSelection['findingsFilter'],
 ): VerdictView['allClear'] {
@@ -233,6 +232,8 @@ function describeAllClear(
   const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
   return {
     title,
-    text: l10n.t('Rules tested: {0} of {1}. Period: {2}.', tested, all, span),
+    text: unread.overlaps(record.firstUsecs, record.lastUsecs)
+      ? l10n.t('Rules tested: {0} of {1}. Period: {2}, partly not read.', tested, all, span)
+      : l10n.t('Rules tested: {0} of {1}. Period: {2}.', tested, all, span),
   };
 }

@@ -9,6 +9,7 @@ import {
   buildIncidentFooter,
 } from '../../../cluster/findings/wording/incidentFooter';
 import { listExceptable } from '../../../cluster/findings/wording/proposedExceptions';
+import type { UnreadEdges } from '../../../cluster/findings/wording/unreadEdges';
 import { capitalised } from '../../../log/text/printable';
 import { msToUsecs } from '../../../log/time/units';
 import type { ClientFinding } from '../client/clientFindings';
@@ -33,7 +34,7 @@ export function buildIncidentView(
     reason: review && formatReview(review),
     reopened: incident.lapsedReview && l10n.t('Reopened: {0}', incident.news.join('; ')),
     canBeNormal: review === undefined && listExceptable(incident).length > 0,
-    when: formatWhen(incident, format),
+    when: formatWhen(incident, format, incident.unreadEdges),
     steps: buildSteps(incident, addLinks, format),
     chart: buildChart(incident, verdict, format),
     explanations: explanations.map(({ label, text }) => ({ label, content: addLinks(text) })),
@@ -77,9 +78,12 @@ export function buildFailureView(finding: ClientFinding, format: TimeFormatter):
 function formatWhen(
   { timeUsecs, lastUsecs, isOngoing }: Pick<Incident, 'timeUsecs' | 'lastUsecs' | 'isOngoing'>,
   format: TimeFormatter,
+  { mayBeOlder = false, mayBeLonger = false }: Partial<UnreadEdges> = {},
 ): string {
-  if (isOngoing) return l10n.t('Since {0}', format.moment(timeUsecs));
+  if (isOngoing)
+    return l10n.t(mayBeOlder ? 'Since at least {0}' : 'Since {0}', format.moment(timeUsecs));
   const span = format.span(timeUsecs, lastUsecs);
+  if (mayBeOlder || mayBeLonger) return l10n.t('At least {0}', span);
   // Among other dates, a time alone does not read as today.
   const isToday =
     format.dayStartUsecs(timeUsecs) === format.dayStartUsecs(msToUsecs(format.nowMs()));

@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
 import { capitalised } from '../../../log/text/printable';
+import type { RecordFacts } from '../../../cluster/findings/activity/recordFacts';
 import type { Routine } from '../../../cluster/findings/activity/routine';
 import {
   formatHeldCount,
@@ -43,12 +44,14 @@ export function buildChangeRow(
   };
 }
 
-/** @param log the times of the log's first and last event, Unix µs, so that all charts share an axis */
+/** The charts of all routines share an axis, from the log's first event to its last. */
 export function buildRoutineRow(
   { user, who, what, howOften, count, firstUsecs, lastUsecs, perDay }: Routine,
-  log: { readonly firstUsecs: number; readonly lastUsecs: number },
+  { record: log, unread }: RecordFacts,
   format: TimeFormatter,
 ): RoutineView {
+  // A narrow column breaks between the dates, not within one.
+  const span = format.span(firstUsecs, lastUsecs).replace(/(?<!–) /g, '\u00a0');
   const start = dayOf(Math.min(log.firstUsecs, firstUsecs));
   const days = dayOf(Math.max(log.lastUsecs, lastUsecs)) - start + 1;
   const daysPerBar = Math.ceil(days / maxBars);
@@ -61,11 +64,13 @@ export function buildRoutineRow(
     who: [{ text: who, ...(user !== undefined && { term: formatTerm('user', user) }) }],
     what: capitalised(what),
     howOften: capitalised(howOften),
-    // A narrow column breaks between the dates, not within one.
-    when: format.span(firstUsecs, lastUsecs).replace(/(?<!–) /g, '\u00a0'),
-    perDay: bars,
+    when: capitalised(unread.atLeast(span)),
+    // What was not read would look like a silence.
+    perDay: unread.overlaps(log.firstUsecs, log.lastUsecs) ? [] : bars,
     perDayText: l10n.t(
-      '{0} times on {1} days, at most {2} a day, last on {3}',
+      unread.isEmpty
+        ? '{0} times on {1} days, at most {2} a day, last on {3}'
+        : 'In the loaded part, {0} times on {1} days, at most {2} a day, last on {3}',
       format.count(count),
       format.count(perDay.length),
       format.count(perDay.reduce((most, one) => Math.max(most, one.count), 0)),

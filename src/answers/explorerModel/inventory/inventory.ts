@@ -99,6 +99,14 @@ function cellOf(
   };
 }
 
+/** The cell for the last login or export, if a later one may not have been read. */
+export function orLaterCell(usecs: number, format: TimeFormatter): CellView {
+  return {
+    content: [{ text: l10n.t('{0} or later', format.shortDate(usecs)) }],
+    title: l10n.t('{0}, or later in the time that was not read.', format.full(usecs)),
+  };
+}
+
 export function toSearchText(...texts: readonly (string | null | undefined)[]): string {
   return texts.join('\n').toLowerCase();
 }
@@ -164,7 +172,7 @@ export function createColumnFactory<Row, Own extends { readonly state: Row }>(
       const isEmpty = content.value === null;
       return {
         ...(isEmpty && layout.hasDash === true ? dashCell : cellOf(content, time)),
-        ...(isEmpty && key === 'made' && { title: whyNoCreation }),
+        ...(isEmpty && key === 'made' && { title: content.why ?? whyNoCreation }),
         ...layout.more?.(item, content),
       };
     };

@@ -6,6 +6,7 @@ import {
   mayBePersistent,
 } from '../../../cluster/findings/activity/inventory/inventory';
 import { type NamedState, buildNamedState } from '../../../cluster/record/names/namedState';
+import { UnreadTimes } from '../../../cluster/unreadTimes';
 import type { NamedListing } from '../../../log/listings/listing';
 import type { Search } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
@@ -187,11 +188,14 @@ export class InventoryModel {
     const { facts, selection } = this.source;
     if (set === undefined) return;
     const state = yield* this.computeState(set);
-    const isPart = set.isPart || (facts.state.unread ?? []).length > 0;
+    const { unread = [] } = facts.state;
+    const isPart = set.isPart || unread.length > 0;
     const faults = facts.verdict?.facts.faults ?? [];
-    const activity = yield* this.activity.get([state, isPart, faults.length], function* () {
+    const basis = [state, JSON.stringify(unread), faults.length];
+    const activity = yield* this.activity.get(basis, function* () {
       const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1, isPart);
       facts.faults = faults;
+      facts.unread = new UnreadTimes(unread);
       return {
         facts,
         history: yield* readActivityHistory(facts),
@@ -356,7 +360,7 @@ function withHeadings(
 function buildGroupView(
   group: SummaryGroup,
   test: ItemTest,
-  { format }: ExplorerFacts,
+  { format, state }: ExplorerFacts,
 ): readonly GroupView[] {
   const members = group.members.filter(test);
   if (members.length === 0) return [];
@@ -365,7 +369,9 @@ function buildGroupView(
   if (more > 0)
     items.push([quietText(l10n.t('{0} more. Search for one to see it.', format.count(more)))]);
   const { id, isCompact = false } = group;
-  return [{ id, isCompact, items, summary: '', ...group.describe(members) }];
+  const heading = group.describe(members);
+  const title = new UnreadTimes(state.unread).limit(heading.title);
+  return [{ id, isCompact, items, summary: '', ...heading, title }];
 }
 
 /** `6 keys`, `2 of 6 keys` */
@@ -396,7 +402,7 @@ function nothingFound(
   kind: InventoryKind,
   search: Search,
   all: number,
-  { scope }: ExplorerFacts,
+  { scope, state: { unread = [] } }: ExplorerFacts,
 ): PageNote {
   if (all > 0) {
     const text =
@@ -406,6 +412,12 @@ function nothingFound(
     const time = searchOfTime(search.time);
     return plainNote(text, searchAction(time, l10n.t('Clear the search')));
   }
+  if (unread.length > 0)
+    return plainNote(
+      kind === 'keys'
+        ? l10n.t('The loaded part shows no persistent key.')
+        : l10n.t('The loaded part shows no user.'),
+    );
   if (scope !== undefined && search.time.to === Infinity) {
     const text =
       kind === 'keys'

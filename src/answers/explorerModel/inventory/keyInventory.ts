@@ -26,6 +26,7 @@ import {
   findIncidentLink,
   type InventoryItem,
   type SummaryMember,
+  orLaterCell,
   quietText,
   toSearchText,
 } from './inventory';
@@ -96,7 +97,13 @@ function buildColumns(
       width: 92,
       grow: 0.5,
       startsDown: true,
-      more: ({ exportLevel }) => exportLevel !== undefined && { tone: exportLevel },
+      more: ({ exportLevel, state: { lastExport, isExportUnread } }, { text }) => ({
+        ...(exportLevel !== undefined && { tone: exportLevel }),
+        ...(lastExport !== null &&
+          isExportUnread &&
+          text === undefined &&
+          orLaterCell(lastExport, known.format)),
+      }),
     }),
     items.some(({ state }) => state.extractable !== null) &&
       column('extractable', { width: 80, drop: 3, startsDown: true }),

@@ -117,14 +117,16 @@ function formatNamesTerm(names: readonly string[], allKeys: readonly string[]): 
   return others.length === 0 ? '' : `-${formatAnyOfTerm('user', others)}`;
 }
 
-function groupOpenLogins({ state, format }: InventoryFacts): SummaryGroup {
+function groupOpenLogins({ facts: { unread }, state, format }: InventoryFacts): SummaryGroup {
   const members = state.logins.map(({ user, since, hsm }) => {
     const where = formatHsm(hsm);
     const sentence = (): string =>
       since === null
         ? l10n.t('On {0}', where)
         : l10n.t('On {0} since {1}', where, format.moment(since));
-    return { ...member(user, () => ` ${sentence()}`), hsms: [hsm] };
+    const mayBeOver = unread.overlaps(since ?? -Infinity, state.at);
+    const doubt = mayBeOver ? `, ${l10n.t('unless its logout was not read')}` : '';
+    return { ...member(user, () => ` ${sentence()}${doubt}`), hsms: [hsm] };
   });
   return {
     id: 'logins',
@@ -133,11 +135,14 @@ function groupOpenLogins({ state, format }: InventoryFacts): SummaryGroup {
   };
 }
 
-function groupHsms({ state, format }: InventoryFacts): SummaryGroup {
+function groupHsms({ facts: { unread }, state, format }: InventoryFacts): SummaryGroup {
   const members = state.hsms.flatMap(({ name, first, ended }): SummaryMember[] => {
     if (ended !== null) return [];
     const term = formatTerm('hsm', name);
-    const since = first === null ? '' : l10n.t('Events since {0}', format.date(first));
+    const since =
+      first === null
+        ? ''
+        : l10n.t('Events since {0}', unread.atLeast(format.date(first), -Infinity, first));
     const describe: SummaryMember['describe'] = () => [
       { text: formatDoer(nameHsm(name), true), search: term },
       quietText(` ${since}`),

@@ -22,6 +22,7 @@ import {
   findIncidentLink,
   type InventoryItem,
   dashCell,
+  orLaterCell,
   quietText,
   toSearchText,
 } from './inventory';
@@ -73,6 +74,7 @@ function describeUsualWork({
   verdict,
   history,
   state,
+  facts: { unread },
 }: InventoryFacts): (user: InventoryUser) => string {
   const begun = verdict?.routine.filter(({ firstUsecs }) => firstUsecs <= state.at) ?? [];
   const routines = groupBy(begun, ({ user }) => user);
@@ -82,9 +84,10 @@ function describeUsualWork({
     const routine = own.find(({ verb }) => verb === 'export') ?? own[0];
     if (routine !== undefined) return capitalised(`${routine.what}, ${routine.howOften}`);
     const logins = history.logins.get(name)?.count ?? 0;
-    return logins === 0
-      ? l10n.t('No login in the log')
-      : l10n.t('No routine. Logged in {0}', formatTimes(logins));
+    if (logins === 0) return l10n.t('No login in {0}', unread.logName);
+    return unread.isEmpty
+      ? l10n.t('No routine. Logged in {0}', formatTimes(logins))
+      : l10n.t('Logged in at least {0}', formatTimes(logins));
   };
 }
 
@@ -122,8 +125,7 @@ function buildColumns(
       grow: 0.5,
       startsDown: true,
       hasDash: true,
-      more: ({ refused, state }) =>
-        refused > 0 && { below: [quietText(refusedText(format.count(refused), state.lastLogin))] },
+      more: (item) => lastLoginCell(item, known),
     }),
     usual,
     column('mfa', { width: 38, isOptional: true, hasDash: true, more: mfaCell }),
@@ -149,8 +151,18 @@ function mfaCell({ state: { mfa, role } }: UserItem): CellView {
   return { content: [mfa ? { text: l10n.t('On') } : quietText(l10n.t('Off'))] };
 }
 
-function refusedText(count: string, lastLogin: number | null): string {
-  return lastLogin === null ? l10n.t('{0} refused', count) : l10n.t('{0} refused since', count);
+function lastLoginCell(
+  { refused, state: { lastLogin, isLoginUnread } }: UserItem,
+  { format }: InventoryFacts,
+): Partial<CellView> | false {
+  const count = format.count(refused);
+  if (isLoginUnread) {
+    const unknown = { content: [quietText(l10n.t('Not read'))] };
+    const below = refused > 0 && { below: [quietText(l10n.t('at least {0} refused', count))] };
+    return { ...(lastLogin === null ? unknown : orLaterCell(lastLogin, format)), ...below };
+  }
+  const text = l10n.t(lastLogin === null ? '{0} refused' : '{0} refused since', count);
+  return refused > 0 && { below: [quietText(text)] };
 }
 
 function usualCell({ usual, involvement, state }: UserItem, { format }: InventoryFacts): CellView {

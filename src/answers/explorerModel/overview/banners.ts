@@ -70,7 +70,8 @@ function incidentBanner(located: LocatedIncident, facts: ExplorerFacts): Banner 
   const { format } = facts;
   const { incident, search } = located;
   const { level, headline, timeUsecs, isOngoing } = incident;
-  const start = format.dayAndTime(timeUsecs);
+  const time = format.dayAndTime(timeUsecs);
+  const start = incident.unreadEdges.mayBeOlder ? l10n.t('since at least {0}', time) : time;
   return {
     incident: {
       badge: formatLevel(level),

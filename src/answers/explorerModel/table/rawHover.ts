@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { describeField } from '../../../cluster/describe/describeField';
+import { UnreadTimes } from '../../../cluster/unreadTimes';
 import { findFieldAt } from '../../../log/embedded/embeddedFields';
 import { trimRawEvent } from '../../../log/embedded/eventEnd';
 import { decodeEvent, maskEventSecrets } from '../../../log/event/decodeEvent';
@@ -16,7 +17,7 @@ import { searchAround } from '../surroundings';
  * @param language a BCP 47 tag
  */
 export function describeRawField(
-  { logs, events, record, names, format }: ExplorerFacts,
+  { logs, events, record, names, format, state }: ExplorerFacts,
   eventId: string,
   fieldNumber: number,
   language: string,
@@ -40,7 +41,8 @@ export function describeRawField(
   };
   const cluster = record && !spanSeveralClusters(logs) ? { record, logs } : undefined;
   const formatTime = (usecs: number): string => format.full(usecs, 'minutes');
-  const context = { log, row, logNumber, record, cluster, names, locate, formatTime };
+  const unread = new UnreadTimes(state.unread);
+  const context = { log, row, logNumber, record, cluster, names, locate, formatTime, unread };
   const locale = new Locale(format.nowMs, language, format.zone);
   const event = trimRawEvent(indexed, text);
   const field = event?.fields[fieldNumber];

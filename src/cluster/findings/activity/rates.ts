@@ -4,6 +4,7 @@ import { formatInteger } from '../../../log/text/quantities';
 import { dayUsecs } from '../../../log/time/units';
 import { formatTimes } from '../../phrases';
 import { dayOf, countDays, longestPause } from '../../series';
+import type { UnreadTimes } from '../../unreadTimes';
 import type { Activity } from './activity';
 import type { AuditContext } from './auditContext';
 
@@ -54,11 +55,23 @@ export function formatRate(times: Float64Array): string {
 }
 
 /** Adds the commands that the rate of a routine leaves out, unless they vanish in its rounding. */
-export function formatRoutineRate({ times, count }: Activity, total: number): string {
-  const rate = formatRate(times);
+export function formatRoutineRate(
+  { times, count }: Activity,
+  total: number,
+  unread: UnreadTimes,
+): string {
+  const rate = unread.isEmpty ? formatRate(times) : formatReadRate(times, unread);
   const apart = total - count;
   if (apart <= (countDays(times, minDays) < minDays ? 0 : count / 20)) return rate;
   return l10n.t('{0}, plus {1} in incidents', rate, formatInteger(apart));
+}
+
+/** The results of a search count in the total, but not in the rate. */
+function formatReadRate(times: Float64Array, unread: UnreadTimes): string {
+  const read = unread.closeHoles(times);
+  return countDays(read, 2) < 2
+    ? unread.atLeast(formatTimes(times.length))
+    : l10n.t('{0} in the time that was read', formatRate(read));
 }
 
 /** Formats an activity's rate before a time, without incidents. If too few acts remain, gives its total count. */

@@ -16,7 +16,8 @@ import type { KeyEntry } from '../../record/tables/keys';
 import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserEntry } from '../../record/tables/users';
-import { distinct, eachInSteps } from '../../series';
+import { distinct, eachInSteps, isWidespread } from '../../series';
+import { UnreadTimes } from '../../unreadTimes';
 import { AuditedEvents } from './auditedEvents';
 import type { Delivery } from './delivery';
 import type { Fault } from './faults';
@@ -68,6 +69,8 @@ export class RecordFacts {
   faults: readonly Fault[] = [];
   /** See `VerdictScope.unreadFromUsecs`. */
   unreadFromUsecs = Infinity;
+  /** See `VerdictScope.unread`. */
+  unread = new UnreadTimes();
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntilUsecs: number;
   /** Maps each failed command or refused login to its events on all HSMs. */
@@ -275,9 +278,20 @@ export class RecordFacts {
     return found;
   }
 
+  /** Like `gapsBetween`, without those whose events may only not have been read. */
+  readGapsBetween(fromUsecs: number, toUsecs: number): readonly HsmGap[] {
+    const gaps = this.gapsBetween(fromUsecs, toUsecs);
+    return gaps.filter(({ from, to }) => !this.unread.overlaps(from, to));
+  }
+
   /** Whether the log looks filtered between a time and the end of the period. */
   looksFiltered(since = this.fromUsecs): boolean {
-    return this.gapsBetween(since, this.endUsecs).some((gap) => gap.looksFiltered);
+    if (!this.readGapsBetween(since, this.endUsecs).some((gap) => gap.looksFiltered)) return false;
+    // The replay also counts the gaps between the results of a search.
+    const events = this.record.logs.reduce((sum, { table }) => sum + table.length, 0);
+    return (
+      this.unread.isEmpty || isWidespread(this.readGapsBetween(-Infinity, Infinity).length, events)
+    );
   }
 
   private gapsOf(hsm: string | undefined): GapList {

@@ -55,7 +55,7 @@ export function listRoutines(context: AuditContext): readonly Routine[] {
         who: formatDoer(nameDoer(activity), true),
         laterWho: formatDoer(nameDoer(activity)),
         what: formatActivity(activity),
-        howOften: formatRoutineRate(usual, activity.count),
+        howOften: formatRoutineRate(usual, activity.count, context.facts.unread),
       };
       const events = refs.values();
       const isOf = (name: string | undefined): boolean =>

@@ -13,6 +13,7 @@ import {
 } from '../detect/finding';
 import { gradeFinding } from '../rules/levels';
 import { byTime, countDays, once, startUsecsOf } from '../../series';
+import type { UnreadTimes } from '../../unreadTimes';
 
 /** A repeat of this many times the largest before keeps its level. */
 const largerFactor = 3;
@@ -76,10 +77,12 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   }
   if (repeats.length === 0) return findings;
 
-  const count =
+  const { unread } = context.facts;
+  const often =
     countDays(starts) === starts.length
-      ? l10n.t('This has happened on {0} days.', starts.length)
-      : l10n.t('This has happened on {0} occasions.', formatInteger(starts.length));
+      ? l10n.t('{0} days', starts.length)
+      : l10n.t('{0} occasions', formatInteger(starts.length));
+  const count = l10n.t('This has happened on {0}.', unread.limit(often));
   const habit = Symbol('habit');
   const laterRows = once(() => repeats.flatMap(({ rows }) => rows).sort(byTime));
   const why = (rows: readonly FactRow[]): Reasons => [...listReasons(first, rows), count].join(' ');
@@ -90,7 +93,7 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
     repeatOf: habit,
     why: () => count,
   };
-  const rest = repeats.length <= habitOccasions ? repeats : [mergeRepeats(repeats, first)];
+  const rest = repeats.length <= habitOccasions ? repeats : [mergeRepeats(repeats, first, unread)];
   return [
     { ...first, repeatKey: habit, occasions: () => starts.length, laterRows, why },
     ...kept,
@@ -98,7 +101,7 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   ];
 }
 
-function mergeRepeats(repeats: readonly Finding[], first: Finding): Finding {
+function mergeRepeats(repeats: readonly Finding[], first: Finding, unread: UnreadTimes): Finding {
   const owners = new Map(repeats.flatMap((one) => one.rows.map((row) => [row, one] as const)));
   const { rule, level, lowered, question, alsoExcusedBy, isCircumstantial } = first;
   return {
@@ -111,8 +114,8 @@ function mergeRepeats(repeats: readonly Finding[], first: Finding): Finding {
       const [[owner, own] = [first, rows]] = occasions;
       const { headline, sentence } = owner.describe(own);
       if (occasions.size === 1) return { headline, sentence };
-      const count = formatInteger(occasions.size);
-      return { headline, sentence: l10n.t('{0} It is the first of {1} repeats.', sentence, count) };
+      const count = unread.limit(l10n.t('{0} repeats', formatInteger(occasions.size)));
+      return { headline, sentence: l10n.t('{0} It is the first of {1}.', sentence, count) };
     },
   };
 }

@@ -2,14 +2,16 @@ import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
 import { findLockouts } from '../activity/inventory/lockedUsers';
 import { formatUsers } from '../activity/actionWording';
-import type { RecordFacts } from '../activity/recordFacts';
+import type { AuditContext } from '../activity/auditContext';
 import { actionsIn, type ActionRow } from '../activity/tables/actionTable';
+import { formatSeriesAmount } from '../detect/events/refusalWording';
 import { Refusal } from '../detect/events/refusals';
 import { actsOf, weighHarm, isNotable, type Finding } from '../detect/finding';
 import { formatName, formatTimes } from '../../phrases';
 import { isSerious } from '../rules/rule';
 import { ruleText } from '../rules/ruleWording';
 import { byTime, distinct, isMajority, startUsecsOf } from '../../series';
+import { UnreadTimes } from '../../unreadTimes';
 import { DescribedFinding } from './describedFinding';
 
 /** The most topics that are tested for a link. Each test reads all rows of the main topic. */
@@ -25,6 +27,7 @@ export function buildHeadline(
   topics: readonly DescribedFinding[],
   areLinked: (one: Finding, other: Finding) => boolean,
   repeats = 1,
+  unread = new UnreadTimes(),
 ): string {
   const [lead] = topics;
   if (lead === undefined) return '';
@@ -36,22 +39,26 @@ export function buildHeadline(
   const other = repeats > 1 ? undefined : chooseCompanion(main, topics, areLinked);
   if (alike.length > 1 && (repeats > 1 || main.wording.isOfAll !== true))
     return alike.every((one) => one.headline === main.headline)
-      ? `${main.headline}, ${formatTimes(alike.length)}`
+      ? unread.limit(`${main.headline}, ${formatTimes(alike.length)}`)
       : l10n.t(
-          '{0} (and {1} more like it)',
+          '{0} (and {1})',
           joinHeadlines(main, other),
-          formatInteger(alike.length - 1),
+          unread.limit(l10n.t('{0} more like it', formatInteger(alike.length - 1))),
         );
-  if (repeats > 1) return l10n.t('{0}, on {1} occasions', main.headline, formatInteger(repeats));
+  if (repeats > 1)
+    return unread.limit(l10n.t('{0}, on {1} occasions', main.headline, formatInteger(repeats)));
   const occasions = main.plain.occasions?.() ?? 1;
   return occasions > 1 &&
     (other === undefined || (!isSerious(other.level) && other.timeUsecs > main.timeUsecs))
-    ? l10n.t('{0}, the first of {1} such occasions', main.headline, formatInteger(occasions))
+    ? unread.limit(
+        l10n.t('{0}, the first of {1} such occasions', main.headline, formatInteger(occasions)),
+      )
     : joinHeadlines(main, other);
 }
 
 /** Builds the headline for a change to several accounts, if most of them were then refused or locked out. */
-export function describeLockout(topics: readonly DescribedFinding[], facts: RecordFacts) {
+export function describeLockout(topics: readonly DescribedFinding[], context: AuditContext) {
+  const { facts } = context;
   const all = topics.map(({ plain }) => plain);
   const changes = all[0]?.rows[0] instanceof Refusal ? all : all.slice(0, 1);
   const accounts = new Set(changes.flatMap(actsOf).map(({ user }) => user));
@@ -64,7 +71,8 @@ export function describeLockout(topics: readonly DescribedFinding[], facts: Reco
   const users = distinct(rows.map(({ user }) => user));
   if (users.length < 2 || !isMajority(users.length, accounts.size)) return undefined;
   const form = isLocked ? '{0} were refused {1} and probably locked out' : '{0} were refused {1}';
-  const refused = l10n.t(form, formatUsers(users, true), formatTimes(rows.length));
+  const times = formatSeriesAmount(formatTimes(rows.length), rows, context);
+  const refused = l10n.t(form, formatUsers(users, true), times);
   const isCause = ({ user, timeUsecs, verb }: ActionRow): boolean =>
     user === users[0] && timeUsecs <= startUsecsOf(rows) && verb !== 'createUser';
   const causes = topics.filter(({ plain }) => actsOf(plain).some(isCause));

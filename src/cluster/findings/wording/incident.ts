@@ -14,6 +14,8 @@ import type { DescribedFinding } from './describedFinding';
 import { buildHeadline, describeLockout } from './headlines';
 import { buildIncidentStory } from './story';
 import { groupTopics } from './topics';
+import { findIncidentEdges, type UnreadEdges } from './unreadEdges';
+import type { UnreadTimes } from '../../unreadTimes';
 
 /** Findings that belong together, with their story. Its sentences contain names from the log, made printable. */
 export class Incident implements ReviewState {
@@ -35,6 +37,7 @@ export class Incident implements ReviewState {
   private readonly topics = once(() => groupTopics(this.findings));
   private readonly title = once(() => this.findHeadline());
   private readonly story = once(() => buildIncidentStory(this.topics(), this.context));
+  private readonly edges = once(() => findIncidentEdges(this.findings, this.context));
 
   constructor(
     readonly record: IncidentRecord,
@@ -68,6 +71,14 @@ export class Incident implements ReviewState {
     return this.record.extent();
   }
 
+  get unread(): UnreadTimes {
+    return this.context.facts.unread;
+  }
+
+  get unreadEdges(): UnreadEdges {
+    return this.edges();
+  }
+
   /** The finding that the headline is mainly about. */
   get lead(): DescribedFinding | undefined {
     return this.topics()[0]?.merged;
@@ -82,8 +93,11 @@ export class Incident implements ReviewState {
     const { length } = distinct(this.findings.map(({ plain }) => plain.occasionUsecs));
     const topics = this.topics().map(({ merged }) => merged);
     const { facts, thresholds } = this.context;
-    const lockout = length === 1 ? describeLockout(topics, facts) : undefined;
-    return lockout ?? buildHeadline(topics, (...pair) => areLinked(pair, thresholds), length);
+    const lockout = length === 1 ? describeLockout(topics, this.context) : undefined;
+    return (
+      lockout ??
+      buildHeadline(topics, (...pair) => areLinked(pair, thresholds), length, facts.unread)
+    );
   }
 
   /** In time order. If there are very many findings, only the most serious have a step. */

@@ -16,8 +16,9 @@ const maxChecked = 20;
 
 export function buildIncidentFooter(incident: Incident): IncidentFooter {
   const { moreFindings, findings, review, lapsedReview, news, advice, innocent } = incident;
-  const hasGaps = findings.slice(0, maxChecked).some(({ gaps }) => gaps.length > 0);
-  const { part } = incident;
+  const { part, unread } = incident;
+  const gaps = findings.slice(0, maxChecked).flatMap((one) => one.gaps);
+  const hasGaps = gaps.some(({ from, to }) => !unread.overlaps(from, to));
   const remarks = [
     part !== undefined &&
       l10n.t(
@@ -28,6 +29,7 @@ export function buildIncidentFooter(incident: Incident): IncidentFooter {
     moreFindings === 1 && l10n.t('It has 1 more finding.'),
     moreFindings > 1 && l10n.t('It has {0} more findings.', formatInteger(moreFindings)),
     hasGaps && l10n.t('Missing events could change it.'),
+    formatUnreadRemark(incident),
   ];
   const explanations = [
     { label: l10n.t('New since review'), text: lapsedReview ? formatNews(news) : '' },
@@ -41,6 +43,13 @@ export function buildIncidentFooter(incident: Incident): IncidentFooter {
     remarks: remarks.filter((remark) => remark !== false),
     explanations: explanations.filter(({ text }) => text !== ''),
   };
+}
+
+function formatUnreadRemark({ unread, unreadEdges, timeUsecs, lastUsecs }: Incident) {
+  if (unreadEdges.mayBeOlder)
+    return l10n.t('It may have begun earlier, in the time that was not read.');
+  const isCut = unreadEdges.mayBeLonger || unread.overlaps(timeUsecs, lastUsecs);
+  return isCut && l10n.t('The time that was not read may have more of it.');
 }
 
 /** `keys 7 and 8; user mallory.` */

@@ -30,7 +30,6 @@ export function findingsStrings() {
     perDay: l10n.t('Per day'),
     notTested: l10n.t('Not tested'),
     lookedFor: l10n.t('Looked for'),
-    notFound: l10n.t('{0} found nothing', '{0}'),
     assumed: l10n.t('Assumed'),
     fewer: l10n.t('Show fewer'),
   };

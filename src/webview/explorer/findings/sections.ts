@@ -6,7 +6,7 @@ import type {
   UntestedView,
   VerdictView,
 } from '../../../answers/explorerModel/findings/findingsViewModel';
-import { button, element, fillPlaceholders } from '../../rendering';
+import { button, element } from '../../rendering';
 import { renderRichText } from '../richText';
 import { renderBarChart } from './barChart';
 import {
@@ -71,7 +71,11 @@ function routineTable(
       element('td', {}, one.what),
       element('td', {}, one.howOften),
       element('td', { class: 'quiet' }, one.when),
-      element('td', { title: one.perDayText }, renderBarChart(one.perDay, one.perDayText, 12)),
+      element(
+        'td',
+        { title: one.perDayText },
+        one.perDay.length === 0 ? '–' : renderBarChart(one.perDay, one.perDayText, 12),
+      ),
     );
   const head = titles.map((title) => element('th', { scope: 'col' }, title));
   return element(
@@ -102,7 +106,7 @@ function renderLookedFor(
   const { strings } = context;
   const title = [
     element('strong', { class: 'level' }, strings.lookedFor),
-    element('span', {}, fillPlaceholders(strings.notFound, rules.total)),
+    element('span', {}, rules.total),
   ];
   const options = {
     class: 'lookedFor',

@@ -13,6 +13,8 @@ import { noEvent, type EventRef, type TimedEvent } from '../../../record/recordL
 import { readSharing, formatUnnamedUser } from '../../../record/sharing';
 import type { NamedKey } from '../../../record/names/clusterNames';
 import { firstSeenUsecs } from '../../../record/names/listedKeys';
+import type { KeyEntry } from '../../../record/tables/keys';
+import type { UserEntry } from '../../../record/tables/users';
 import { findLockouts } from './lockedUsers';
 import {
   buildNamedState,
@@ -30,6 +32,8 @@ export interface HsmPresence {
   readonly isMissing: boolean;
   /** Whether the log shows all that happened to it, on every HSM. See `Completeness`. */
   readonly isFullyLogged: boolean;
+  /** Whether the logs lack its creation, which may be in the time that was not read. */
+  readonly isCreationUnread: boolean;
   /** What a listing says about its cluster coverage. */
   readonly coverage: 'full' | 'partial' | null;
 }
@@ -48,11 +52,15 @@ export interface InventoryKey extends NamedKeyState, HsmPresence {
   readonly isExportUnsure: boolean;
   /** Whether the log rules out an export. */
   readonly isNeverExported: boolean;
+  /** Whether an export, or a later one, may be in the time that was not read. */
+  readonly isExportUnread: boolean;
 }
 
 export interface InventoryUser extends NamedUserState, HsmPresence {
   /** When wrong passwords probably locked the user, unless something shows that it is not locked. Unix µs. */
   readonly lockedOut: number | null;
+  /** Whether a login, or a later one, may be in the time that was not read. */
+  readonly isLoginUnread: boolean;
 }
 
 export interface ClusterInventory extends NamedState {
@@ -72,15 +80,24 @@ export function mayBePersistent({ kind }: { readonly kind: string | null }): boo
 export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<ClusterInventory> {
   const { names, isMixed } = facts.record;
   const { at } = state;
+  const { unread } = facts;
   const members = facts.hsmsAt(at);
   const presenceOf = ({
     on,
     made,
   }: NamedKeyState | NamedUserState): Pick<HsmPresence, 'notOn' | 'isMissing'> => {
     const others = members.filter(({ name }) => !on.includes(name));
-    const isMissing = !isMixed && others.some((hsm) => facts.wroteAfter(hsm, made ?? Infinity));
+    const canTell = !isMixed && made !== null && !unread.overlaps(made, at);
+    const isMissing = canTell && others.some((hsm) => facts.wroteAfter(hsm, made));
     return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
   };
+  const isCreationUnread = (
+    { made }: NamedKeyState | NamedUserState,
+    findEntry: () => KeyEntry | UserEntry | undefined,
+  ): boolean =>
+    made === null &&
+    !unread.isEmpty &&
+    unread.overlaps(-Infinity, findEntry()?.marks[0]?.timeUsecs ?? at);
   const completeness = new Completeness(facts, yield* facts.shared(findUnseenCopies, facts), at);
   const exports = new Map<ExactNumber, TimedEvent>();
   yield* visitCommands(facts, state, 'export', (handle, event) => exports.set(handle, event));
@@ -114,6 +131,8 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
         isExportUnsure: own !== undefined && facts.otherKeyOf(own.ref) !== undefined,
         isNeverExported: isFullyLogged && own === undefined && !(unnamed && isOwn(unnamed)),
         isFullyLogged,
+        isCreationUnread: isCreationUnread(key, () => facts.record.keys.withHandleAt(handle, at)),
+        isExportUnread: unread.overlaps(own?.timeUsecs ?? key.made ?? -Infinity, at),
       }),
     );
   });
@@ -127,6 +146,8 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
       coverage: isPartial === undefined ? null : isPartial ? 'partial' : 'full',
       isFullyLogged: completeness.showsAllHsmsOfUser(user),
       lockedOut: isRefuted ? null : lockout,
+      isCreationUnread: isCreationUnread(user, () => facts.userAt(user.name, at)),
+      isLoginUnread: unread.overlaps(user.lastLogin ?? user.made ?? -Infinity, at),
     } as const);
   });
   return { ...state, keys, users };

@@ -88,8 +88,8 @@ function creationColumns() {
       title: l10n.t('Created'),
       version: 1,
       form: 'time',
-      word: ({ made }: InventoryRow) =>
-        made === null ? quietCell(null, l10n.t('Not in log')) : undefined,
+      word: ({ made, isCreationUnread }: InventoryRow) =>
+        made === null ? absentCell(isCreationUnread) : undefined,
     },
     madeBy: {
       title: l10n.t('By'),
@@ -130,6 +130,13 @@ function plainCell(value: string): InventoryCell {
 
 function quietCell(value: InventoryCell['value'], text: string, why?: string): InventoryCell {
   return { value, text, look: 'quiet', ...(why !== undefined && { why }) };
+}
+
+/** More reading can mend “Not read”, but not “Not in log”. */
+function absentCell(isUnread: boolean): InventoryCell {
+  return isUnread
+    ? quietCell(null, l10n.t('Not read'), l10n.t('It may be in the time that was not read.'))
+    : quietCell(null, l10n.t('Not in log'));
 }
 
 function nameCell(name: string | null, isInferred = false): InventoryCell | undefined {
@@ -176,7 +183,7 @@ function lastExportCell(key: InventoryKey): InventoryCell | undefined {
   const why = l10n.t('An export names this key and another, and only one of them left.');
   if (isExportUnsure) return { value: lastExport, text: l10n.t('Possibly'), look: 'warning', why };
   if (lastExport !== null) return undefined;
-  return quietCell(null, isNeverExported ? l10n.t('Never') : l10n.t('Not in log'));
+  return isNeverExported ? quietCell(null, l10n.t('Never')) : absentCell(key.isExportUnread);
 }
 
 function inferLocked({ locked, lockedOut }: InventoryUser): InventoryCell | undefined {

@@ -9,7 +9,11 @@ export function findLockouts(facts: RecordFacts, timesUsecs: ReadonlyMap<string,
     const { attempts, nextLogin } = facts.refusedLogins.sinceLastLogin(user, at);
     const { created, passwords = [], ended } = facts.userAt(user, at) ?? {};
     const resets = [created, ...passwords, ended].flatMap((change) => change?.timeUsecs ?? []);
-    const since = resets.findLast((time) => time <= at) ?? -Infinity;
+    // The time that was not read may have a reset or a login.
+    const since = Math.max(
+      resets.findLast((time) => time <= at) ?? -Infinity,
+      facts.unread.readSinceUsecs(at),
+    );
     const isRefuted = nextLogin < (resets.find((time) => time > at) ?? Infinity);
     const own = isRefuted ? [] : attempts.filter(({ timeUsecs }) => timeUsecs > since);
     return own.length < lockoutThreshold ? [] : { user, own };

@@ -169,10 +169,11 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
 
   private get exportSentence(): string {
     const { most } = this.sinceExport;
+    const log = capitalised(this.table.facts.unread.logName);
     if (most < Infinity)
-      return l10n.t('The log shows its last export {0} ago.', formatLength(most, 'down'));
+      return l10n.t('{0} shows its last export {1} ago.', log, formatLength(most, 'down'));
     return this.key.isNeverExported
       ? l10n.t('It was never exported.')
-      : l10n.t('The log shows no export of it.');
+      : l10n.t('{0} shows no export of it.', log);
   }
 }

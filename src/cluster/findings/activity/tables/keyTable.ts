@@ -136,6 +136,7 @@ class KeyRow implements FactRow<Columns> {
       formatKeys([facts.mentionKey(key.handle, created.timeUsecs)]),
     );
     if (missing.length === 0) return summary;
-    return `${summary} ${l10n.t('It was not seen on {0}.', formatNames(missing))}`;
+    const where = facts.unread.limit(formatNames(missing), created.timeUsecs);
+    return `${summary} ${l10n.t('It was not seen on {0}.', where)}`;
   }
 }

@@ -87,7 +87,9 @@ export class LoginRow implements FactRow<Columns> {
     if (firstUsecs === undefined) return `${login}.`;
     if (count() === 1) return l10n.t('{0} after a wrong password.', login);
     return l10n.t(
-      '{0} after {1} wrong passwords in {2}.',
+      this.facts.unread.overlaps(firstUsecs, this.timeUsecs)
+        ? '{0} after {1} wrong passwords in {2}. Other logins may be in the time that was not read.'
+        : '{0} after {1} wrong passwords in {2}.',
       login,
       formatInteger(count()),
       formatLength(this.timeUsecs - firstUsecs),

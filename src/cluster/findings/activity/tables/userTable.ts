@@ -188,8 +188,8 @@ class UserRow implements FactRow<Columns> {
 
   get clause(): { readonly who: string; readonly action: string } {
     const who = formatName(this.user.name);
-    if (this.on.length === 0)
-      return { who, action: l10n.t('is unknown on every HSM, although the log shows no deletion') };
+    const lost = 'is unknown on every HSM, although {0} shows no deletion';
+    if (this.on.length === 0) return { who, action: l10n.t(lost, this.facts.unread.logName) };
     const [there = '', missing = ''] = [this.on, this.missingOn].map((hsms) =>
       formatHsmNames(hsms.map(({ name }) => name)),
     );

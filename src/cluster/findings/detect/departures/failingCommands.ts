@@ -20,7 +20,7 @@ import { formatLength, formatNames, formatTimes } from '../../../phrases';
 import type { Guidance } from '../../rules/ruleWording';
 import { countDays, distinct, endUsecsOf, lengthOf } from '../../../series';
 import type { Detector } from '../detector';
-import { formatRefusers } from '../events/refusalWording';
+import { formatRefusers, formatSeriesAmount } from '../events/refusalWording';
 import { isStillGoing } from '../events/refusals';
 
 /** Routine failures count as new at this many times their earlier peak. */
@@ -68,7 +68,7 @@ export const failingCommands: Detector<ActionRow> = {
           lowered,
           repeatKey: `${activity.kind} ${formatSubject(activity)}`,
           describe: (own) => ({
-            ...describeFailures(own, facts),
+            ...describeFailures(own, context),
             guidance: failureGuidance(rows, facts),
           }),
           why: () => formatFailingDays(activity, context),
@@ -82,6 +82,8 @@ export const failingCommands: Detector<ActionRow> = {
 function formatFailingDays(activity: Activity, context: AuditContext): string {
   const length = formatLength(context.length);
   const days = countDays(activity.times);
+  if (!context.facts.unread.isEmpty)
+    return days === 1 ? '' : l10n.t('This failure occurred on at least {0} days.', days);
   return days === 1
     ? l10n.t('In {0}, this failure occurred on no other day.', length)
     : l10n.t('In {0}, this failure occurred on {1} days.', length, days);
@@ -121,7 +123,8 @@ const nouns: Partial<Record<Verb | ReplayCommand, string>> = {
   login: 'logins',
 };
 
-function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wording {
+function describeFailures(rows: readonly ActionRow[], context: AuditContext): Wording {
+  const { facts } = context;
   const { responseText = '' } = responseOf(rows[0], facts);
   const response = knownResponse(responseOf(rows[0], facts));
   const printed = printable(responseText, 100);
@@ -130,7 +133,7 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
     : l10n.t('The log gives no reason.');
   const reason = response === undefined ? unknown : l10n.t(response.meaning);
   const command = formatNames(distinct(rows.map(({ opcode }) => opcode)));
-  const times = formatTimes(rows.length);
+  const times = formatSeriesAmount(formatTimes(rows.length), rows, context);
   const failed =
     rows[0]?.sender === undefined
       ? l10n.t('{0} failed {1}', command, times)
@@ -145,7 +148,8 @@ function describeFailures(rows: readonly ActionRow[], facts: RecordFacts): Wordi
     rows.map((row) => nouns[row.verb ?? commandOf(row)] ?? 'commands'),
   );
   const kind = l10n.t(noun === undefined || others.length > 0 ? 'commands' : noun);
-  const counted = [formatInteger(rows.length), rows.length === 1 ? l10n.t('command') : kind];
+  const count = formatSeriesAmount(formatInteger(rows.length), rows, context);
+  const counted = [count, rows.length === 1 ? l10n.t('command') : kind];
   const action =
     areAttempts(rows, facts) && rows.every(({ by }) => by === rows[0]?.by)
       ? l10n.t('was refused {0} {1}', ...counted)

@@ -29,7 +29,10 @@ export function* findRecentSilence(
     else yield;
   const reported = found.filter((one) => one.question === 'stopped' && one.isOngoing === true);
   const subjects = new Set(reported.map(({ activity }) => activity?.subject));
-  const waiting = overdue.filter(({ subject }) => !subjects.has(subject));
+  const waiting = overdue.filter(
+    ({ subject, lastUsecs }) =>
+      !subjects.has(subject) && !facts.unread.overlaps(lastUsecs, nowUsecs - 1),
+  );
   if (waiting.length === 0) return undefined;
   const since = waiting.reduce((most, { lastUsecs }) => Math.max(most, lastUsecs), 0);
   const length = formatLength(nowUsecs - since);

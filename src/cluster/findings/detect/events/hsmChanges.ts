@@ -53,8 +53,12 @@ export const hsmTransitions: Detector<TransitionRow> = {
     const { facts, thresholds } = context;
     for (const hsm of facts.record.hsms) {
       const isCut = !facts.isPart && facts.lacksBeginning(hsm);
+      // The first event that was read or found need not be the HSM's first.
+      const mayBeOlder =
+        facts.lacksBeginning(hsm) &&
+        facts.unread.overlaps(hsm.firstUsecs - replacementUsecs, hsm.firstUsecs);
       const isJoining = ({ timeUsecs }: Pick<HsmTransition, 'timeUsecs'>): boolean =>
-        timeUsecs - hsm.firstUsecs < replacementUsecs;
+        !mayBeOlder && timeUsecs - hsm.firstUsecs < replacementUsecs;
       const name = nameHsm(hsm.name);
       const about = { joins: 'hsm', repeatKey: hsm.name } as const;
       for (const rows of context.splitOccasions(listTransitions(hsm, 'restart', facts)))

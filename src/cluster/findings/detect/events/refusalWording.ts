@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
+import { capitalised } from '../../../../log/text/printable';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
 import { formatUsers } from '../../activity/actionWording';
@@ -54,9 +55,20 @@ function appendCauses(clause: string, rows: readonly Refusal[]): string {
   return `${clause} (${counts.join(', ')})`;
 }
 
-function describeRefusals(rows: readonly Refusal[], facts: RecordFacts): Wording {
+/** Puts “at least” before an amount of failures, if their series may go on in the time that was not read. */
+export function formatSeriesAmount(
+  amount: string,
+  rows: readonly FactRow[],
+  { facts, thresholds: { occasionPause } }: AuditContext,
+): string {
+  const [from, to] = [startUsecsOf(rows) - occasionPause, endUsecsOf(rows) + occasionPause];
+  return facts.unread.atLeast(amount, from, to);
+}
+
+function describeRefusals(rows: readonly Refusal[], context: AuditContext): Wording {
+  const { facts } = context;
   const users = distinct(rows.map(({ user }) => user));
-  const times = formatTimes(rows.length);
+  const times = formatSeriesAmount(formatTimes(rows.length), rows, context);
   const amount =
     rows.length === 1 ? times : l10n.t('{0} in {1}', times, formatLength(lengthOf(rows)));
   const wording = describeClause(
@@ -77,14 +89,20 @@ export function describeGuessedLogin(
   const { facts } = context;
   const { timeUsecs, event } = login;
   const user = formatName(login.user);
-  const count = formatInteger(refusals.length);
+  const count = formatSeriesAmount(formatInteger(refusals.length), refusals, context);
   const tried = distinct([refusals[0], ...refusals.slice(1 - maxEvents)]).map((one) => one.event);
   const pause = formatLength(timeUsecs - (refusals.at(-1)?.timeUsecs ?? timeUsecs));
   const sure = 'recorded';
   const hasLoginsBetween = countLoginsBetween(refusals, context) > 0;
   const when = hasLoginsBetween ? l10n.t('between and after') : l10n.t('after');
-  const success =
-    refusals.length < series.length
+  const success = facts.unread.overlaps(startUsecsOf(refusals), timeUsecs)
+    ? l10n.t(
+        '{0} logged in {1} after {2} refusals. Other logins may be in the time that was not read.',
+        user,
+        pause,
+        count,
+      )
+    : refusals.length < series.length
       ? l10n.t('{0} logged in {1} after a run of {2} refusals.', user, pause, count)
       : l10n.t('{0} logged in {1} after the last of these refusals.', user, pause);
   return {
@@ -93,7 +111,7 @@ export function describeGuessedLogin(
     sentence: l10n.t(
       '{0} was refused {1} in {2}, and logged in {3} later.',
       user,
-      formatTimes(refusals.length),
+      formatSeriesAmount(formatTimes(refusals.length), refusals, context),
       formatLength(lengthOf(refusals)),
       pause,
     ),
@@ -101,7 +119,7 @@ export function describeGuessedLogin(
     steps: [
       {
         timeUsecs: startUsecsOf(refusals),
-        sentence: describeRefusals(refusals, facts).sentence,
+        sentence: describeRefusals(refusals, context).sentence,
         events: tried,
         event: tried[0] ?? event,
         sure,
@@ -119,7 +137,7 @@ export function describeGuessedLogin(
 
 /** Like `describeRefusals`, and says whether logins succeeded between them. */
 export function describeSeries(rows: readonly Refusal[], context: AuditContext): Wording {
-  const wording = describeRefusals(rows, context.facts);
+  const wording = describeRefusals(rows, context);
   const sentence = joinSentences(wording.sentence, formatLoginsBetween(rows, context));
   return { ...wording, sentence };
 }
@@ -129,7 +147,7 @@ export function describeSpray(rows: readonly Refusal[], context: AuditContext): 
   if (names.length === 1) return describeSeries(rows, context);
   const headline = l10n.t(
     '{0} user names were refused in {1}',
-    formatInteger(names.length),
+    capitalised(formatSeriesAmount(formatInteger(names.length), rows, context)),
     formatLength(lengthOf(rows)),
   );
   return { headline, sentence: `${headline}: ${formatNames(names)}.` };
@@ -154,14 +172,15 @@ export function formatAbsentUser(rows: readonly Refusal[], facts: RecordFacts): 
 export function formatPasswordChange(
   change: Change | undefined,
   refusals: readonly Refusal[],
-  { record }: RecordFacts,
+  { record, unread }: RecordFacts,
 ): string | undefined {
   return (
     change &&
     l10n.t(
-      '{0} changed the password {1} before the first refusal.',
+      '{0} changed the password {1} before {2}.',
       formatSender(record.senderOf(change.event).name),
       formatLength(startUsecsOf(refusals) - change.timeUsecs),
+      unread.limit(l10n.t('the first refusal'), change.timeUsecs, startUsecsOf(refusals)),
     )
   );
 }
@@ -182,13 +201,18 @@ export function formatLoginsBetween(
   context: AuditContext,
 ): string | false {
   const count = countLoginsBetween(refusals, context);
-  return count > 0 && l10n.t('It also logged in {0} between them.', formatTimes(count));
+  const times = formatSeriesAmount(formatTimes(count), refusals, context);
+  return count > 0 && l10n.t('It also logged in {0} between them.', times);
 }
 
 /** Says when the user logged in after the last refusal, or that it did not. */
 export function formatNextLogin(refusals: readonly Refusal[], context: AuditContext): string {
   const { facts, history } = context;
   const login = findLogins(refusals, context)?.loginAfter(endUsecsOf(refusals));
+  if (facts.unread.overlaps(endUsecsOf(refusals), login?.timeUsecs ?? Infinity))
+    return login === undefined
+      ? l10n.t('The loaded part shows no later login.')
+      : l10n.t('It logged in again later.');
   if (login === undefined) {
     const { heardSinceUsecs } = new Completeness(facts, history.unseenCopiesUsecs);
     // The step shows the time of the first refusal, so that is what “since” refers to.

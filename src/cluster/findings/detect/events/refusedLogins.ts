@@ -23,6 +23,7 @@ import {
   formatPasswordChange,
   formatOtherRefusals,
   formatNextLogin,
+  formatSeriesAmount,
   mixedPasswordsGuidance,
   refusalGuidance,
 } from './refusalWording';
@@ -100,7 +101,8 @@ function reportRefusals(
   };
 }
 
-function formatShare({ length: count }: readonly Refusal[], context: AuditContext): string {
+function formatShare({ length: count }: readonly Refusal[], context: AuditContext): string | false {
+  if (!context.facts.unread.isEmpty) return false;
   const { total } = context.facts.refusedLogins;
   const own = formatInteger(count);
   const length = formatLength(context.length);
@@ -143,6 +145,8 @@ function findOldPasswords(
       isLockedOut ||
       rows.length >= manyFailures * (isDown ? 1 : 2) ||
       lengthOf(rows) > longOutageUsecs;
+    const timesOf = (own: readonly Refusal[]): string =>
+      formatSeriesAmount(formatTimes(own.length), own, context);
     return {
       ...reportRefusals('old-password', rows, refusalsBeforeLogin, context, change),
       isOngoing,
@@ -152,9 +156,9 @@ function findOldPasswords(
       describe: (own) => ({
         ...describeClause(
           formatName(user),
-          l10n.t('was refused {0} after a password change', formatTimes(own.length)),
+          l10n.t('was refused {0} after a password change', timesOf(own)),
         ),
-        actionAfterChange: l10n.t('was refused {0}', formatTimes(own.length)),
+        actionAfterChange: l10n.t('was refused {0}', timesOf(own)),
         sentence: `${describeSeries(own, context).sentence} ${formatNextLogin(own, context)}`,
         guidance: isDown
           ? refusalGuidance(rows, facts, login !== undefined && !isOngoing)
@@ -345,9 +349,14 @@ function findSuccess(series: RefusalSeries, context: AuditContext): Success | un
   const runs = isBack
     ? [rows]
     : groupBy(rows, ({ timeUsecs }) => logins?.loginAfter(timeUsecs)?.timeUsecs).values();
-  const all = [...runs].flatMap((among) => {
-    const login = logins?.loginAfter(endUsecsOf(among));
+  const { unread } = context.facts;
+  const all = [...runs].flatMap((run) => {
+    const login = logins?.loginAfter(endUsecsOf(run));
     if (login === undefined || (!isBack && login.timeUsecs === nextLogin?.timeUsecs)) return [];
+    // A search for failures finds no logins, so its results would form one run up to the first that was read.
+    const since = unread.readSinceUsecs(login.timeUsecs);
+    const among =
+      isBack || since > login.timeUsecs ? run : run.filter((one) => one.timeUsecs >= since);
     const created = context.facts.creationUsecsOf(login);
     return {
       login,

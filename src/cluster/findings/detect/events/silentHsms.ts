@@ -10,7 +10,14 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
 import { type Wording, formatDoer, nameHsm } from '../../activity/wording';
 import { formatLength } from '../../../phrases';
-import { byTime, isMajority, lengthOf, startUsecsOf, visitInSteps } from '../../../series';
+import {
+  byTime,
+  endUsecsOf,
+  isMajority,
+  lengthOf,
+  startUsecsOf,
+  visitInSteps,
+} from '../../../series';
 import type { Detection, Detector } from '../detector';
 import { listTransitions, type TransitionRow } from './hsmChanges';
 import { buildAbsenceRow } from './missingEvents';
@@ -148,7 +155,7 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
         why: () =>
           l10n.t(
             'The other HSMs logged {0} logins in that time, and no end marker says that this one was deleted.',
-            formatInteger(measured),
+            facts.unread.atLeast(formatInteger(measured), startUsecsOf(own), endUsecsOf(own)),
           ),
       });
     }

@@ -1,0 +1,65 @@
+/**
+ * Only the time that was read supports a total, a rate, a beginning or an absence. Elsewhere the logs have at
+ * most the results of a search, which say nothing about the time around them.
+ */
+import * as l10n from '@vscode/l10n';
+import type { UsecsRange } from '../log/time/units';
+
+/** The times that a view has not read of a cluster's logs. All times are Unix µs. */
+export class UnreadTimes {
+  /** Oldest first, without overlaps. */
+  private readonly ranges: UsecsRange[] = [];
+
+  constructor(ranges: readonly UsecsRange[] = []) {
+    for (const { from, to } of ranges.toSorted((one, other) => one.from - other.from)) {
+      const joined = from <= (this.ranges.at(-1)?.to ?? NaN) ? this.ranges.pop() : undefined;
+      this.ranges.push({ from: joined?.from ?? from, to: Math.max(to, joined?.to ?? to) });
+    }
+  }
+
+  get isEmpty(): boolean {
+    return this.ranges.length === 0;
+  }
+
+  /** Whether a part of an inclusive range was not read. */
+  overlaps(fromUsecs: number, toUsecs: number): boolean {
+    return this.ranges.some(({ from, to }) => from <= toUsecs && to > fromUsecs);
+  }
+
+  /** Since when everything up to a time was read. For an unread time, that is later than the time itself. */
+  readSinceUsecs(timeUsecs: number): number {
+    return this.ranges.findLast(({ from }) => from <= timeUsecs)?.to ?? -Infinity;
+  }
+
+  /** The longest pause between ascending times that was read in full, in µs. */
+  longestReadPause(times: Float64Array): number {
+    return times.reduce((longest, time, at) => {
+      const before = times[at - 1] ?? time;
+      return time - before > longest && !this.overlaps(before, time) ? time - before : longest;
+    }, 0);
+  }
+
+  /** Keeps the times that were read, and moves the earlier ones across the unread ranges, to measure a rate. */
+  closeHoles(times: Float64Array): Float64Array {
+    const read = times.filter((time) => !this.overlaps(time, time));
+    const holes = this.ranges.filter(({ to }) => to <= (read.at(-1) ?? -Infinity));
+    return read.map((time) =>
+      holes.reduce((moved, { from, to }) => (from > time ? moved + to - from : moved), time),
+    );
+  }
+
+  /** Puts “at least” before an amount, unless all of its inclusive range was read. */
+  atLeast(amount: string, fromUsecs = -Infinity, toUsecs = Infinity): string {
+    return this.overlaps(fromUsecs, toUsecs) ? l10n.t('at least {0}', amount) : amount;
+  }
+
+  /** Limits a phrase to the loaded events, unless all of its inclusive range was read. */
+  limit(phrase: string, fromUsecs = -Infinity, toUsecs = Infinity): string {
+    return this.overlaps(fromUsecs, toUsecs) ? l10n.t('{0} in the loaded part', phrase) : phrase;
+  }
+
+  /** What to call the events in the middle of a sentence about what they lack. */
+  get logName(): string {
+    return this.isEmpty ? l10n.t('the log') : l10n.t('the loaded part');
+  }
+}
