@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { hashRulesInEffect } from '../../answers/questions/rulesHash';
 import { formatAssumptions } from '../../cluster/findings/detect/assumptions/assumptions';
 import { groupIncidents } from '../../cluster/findings/incidentGroups';
+import { describeEndedExceptions } from '../../cluster/findings/wording/incidentFooter';
 import { isUrgent } from '../../cluster/findings/rules/rule';
 import { formatLevel } from '../../cluster/findings/rules/ruleWording';
 import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
@@ -105,7 +106,8 @@ function briefFormatter(verdict: Verdict, idOf: (one: Incident) => string, style
       ),
     ];
     const line = style.wrap(headline, `${cells.join('  ')}  `);
-    return incident === open[0] ? [line, ...renderIncidentSteps(incident, style)] : [line];
+    if (incident === open[0]) return [line, ...renderIncidentSteps(incident, style)];
+    return [line, ...describeEndedExceptions(incident).map((text) => style.wrap(text, '  '))];
   };
 }
 

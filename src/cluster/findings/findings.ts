@@ -19,7 +19,7 @@ import { reportObservations, listUntestedChecks } from './detect/observations';
 import { groupFindings } from './incidents/grouping';
 import { chooseGroup } from './incidents/rank';
 import { dropDuplicates, dropRequested } from './reduce/duplicates';
-import { applyExceptions, indexExceptions } from './reduce/exceptions';
+import { applyExceptions, indexExceptions, markEndedExceptions } from './reduce/exceptions';
 import { foldFailedAssumptions } from './reduce/failedAssumptions';
 import { cutToPeriod } from './reduce/period';
 import { findBackgroundWork, findSameLoginWork } from './reduce/related';
@@ -93,6 +93,7 @@ export function* buildVerdict(
     context,
   );
   findings = [...findings, ...reportFaults(context, exceptionOf)];
+  findings = yield* markEndedExceptions(findings, rules, facts);
 
   const grouped = yield* groupFindings(findings, reviews, context);
   const described = yield* flatMapInSteps(cutToPeriod(grouped.findings, from), (one) => [

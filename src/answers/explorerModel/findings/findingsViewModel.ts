@@ -55,6 +55,8 @@ export interface IncidentView {
   readonly reason: string | undefined;
   /** `Reopened: keys 7 and 8`, if it has grown since a review. */
   readonly reopened?: string | undefined;
+  /** Says that an exception for it has ended. It is also among the `remarks`, which a collapsed card hides. */
+  readonly endedException?: string | undefined;
   readonly canBeNormal?: boolean;
   /** `12 April, 03:12 – 03:20` */
   readonly when: string;

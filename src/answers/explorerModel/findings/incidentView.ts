@@ -7,6 +7,7 @@ import { buildIncidentChart } from '../../../cluster/findings/wording/incidentCh
 import {
   formatReview,
   buildIncidentFooter,
+  describeEndedExceptions,
 } from '../../../cluster/findings/wording/incidentFooter';
 import { listExceptable } from '../../../cluster/findings/wording/proposedExceptions';
 import type { UnreadEdges } from '../../../cluster/findings/wording/unreadEdges';
@@ -33,6 +34,7 @@ export function buildIncidentView(
     levelName: capitalised(formatLevel(level)),
     reason: review && formatReview(review),
     reopened: incident.lapsedReview && l10n.t('Reopened: {0}', incident.news.join('; ')),
+    endedException: review === undefined ? describeEndedExceptions(incident)[0] : undefined,
     canBeNormal: review === undefined && listExceptable(incident).length > 0,
     when: formatWhen(incident, format, incident.unreadEdges),
     steps: buildSteps(incident, addLinks, format),

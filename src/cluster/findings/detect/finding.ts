@@ -110,6 +110,8 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
 
   /** The exception that suppresses it. */
   readonly exception?: Exception | undefined;
+  /** The exceptions that would cover some of its rows if they had not ended. */
+  readonly endedExceptions?: readonly Exception[] | undefined;
   /** The id of its incident, and the review that has closed that incident. */
   readonly incident?: string | undefined;
   readonly review?: Review | undefined;

@@ -7,6 +7,7 @@ import type { RecordFacts } from '../activity/recordFacts';
 import { resolveWhere } from '../activity/ruleValues';
 import type { FactRow } from '../activity/tables/factRow';
 import {
+  allRowsOf,
   isOpen,
   laterRowsOf,
   listReasons,
@@ -16,7 +17,7 @@ import {
 } from '../detect/finding';
 import type { Exception, RuleSet } from '../rules/rule';
 import { exactForm, exactValues, compileWhere } from '../rules/values';
-import { flatMapInSteps, once, splitRuns } from '../../series';
+import { distinct, endUsecsOf, flatMapInSteps, once, splitRuns } from '../../series';
 
 /** Splits each finding into the rows that each exception covers, and the rest. */
 export function applyExceptions(
@@ -43,6 +44,36 @@ export function applyExceptions(
     const why = (): string => l10n.t('An exception covers how this routine began, but not this.');
     const rest = { rows, why, occasions: () => later.length + 1, laterRows: () => later.flat() };
     return [...parts, { ...finding, ...rest, aliases: undefined }];
+  });
+}
+
+/** Notes on each open finding which exceptions had ended before its rows. If several cover a row, the last to end counts. */
+export function* markEndedExceptions(
+  findings: readonly Finding[],
+  rules: RuleSet,
+  facts: RecordFacts,
+): Steps<readonly Finding[]> {
+  if (rules.exceptions.length === 0) return findings;
+  const lastUsecs = findings.reduce(
+    (last, one) => Math.max(last, endUsecsOf(allRowsOf(one))),
+    -Infinity,
+  );
+  const ended = rules.exceptions
+    .filter(({ until }) => until <= lastUsecs)
+    .sort((one, other) => other.until - one.until);
+  if (ended.length === 0) return findings;
+  const extended = new Map<Exception | undefined, Exception>(
+    ended.map((one) => [{ ...one, since: one.until, until: Infinity }, one]),
+  );
+  const extensionOf = indexExceptions(
+    { ...rules, exceptions: distinct(extended.keys()) },
+    facts,
+    [],
+  );
+  return yield* flatMapInSteps(findings, (finding) => {
+    const rows = isOpen(finding) ? allRowsOf(finding) : [];
+    const endedExceptions = distinct(rows.map((row) => extended.get(extensionOf(finding, row))));
+    return [endedExceptions.length === 0 ? finding : { ...finding, endedExceptions }];
   });
 }
 

@@ -1,5 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../log/text/quantities';
+import { formatUtc, formatUtcDay } from '../../../log/time/moments';
+import { dayUsecs } from '../../../log/time/units';
+import { distinct } from '../../series';
 import type { Review } from '../rules/rule';
 import { ruleText, formatLevel } from '../rules/ruleWording';
 import type { Incident } from './incident';
@@ -13,6 +16,8 @@ export interface IncidentFooter {
 
 /** Only this many findings of an incident are checked for gaps. */
 const maxChecked = 20;
+/** A rules file may have an exception for each of thousands of keys. */
+const maxExceptions = 3;
 
 export function buildIncidentFooter(incident: Incident): IncidentFooter {
   const { moreFindings, findings, review, lapsedReview, news, advice, innocent } = incident;
@@ -20,6 +25,7 @@ export function buildIncidentFooter(incident: Incident): IncidentFooter {
   const gaps = findings.slice(0, maxChecked).flatMap((one) => one.gaps);
   const hasGaps = gaps.some(({ from, to }) => !unread.overlaps(from, to));
   const remarks = [
+    ...describeEndedExceptions(incident),
     part !== undefined &&
       l10n.t(
         'This is the whole incident. Its part in the period or search counts as {0}: {1}.',
@@ -43,6 +49,24 @@ export function buildIncidentFooter(incident: Incident): IncidentFooter {
     remarks: remarks.filter((remark) => remark !== false),
     explanations: explanations.filter(({ text }) => text !== ''),
   };
+}
+
+/** Says why findings that an exception used to cover are back, the latest end first. */
+export function describeEndedExceptions({ findings }: Incident): readonly string[] {
+  const ended = distinct(findings.flatMap(({ plain }) => plain.endedExceptions ?? []));
+  const sentences = ended
+    .sort((one, other) => other.until - one.until)
+    .map(({ rule, until, reason }) => {
+      // A rules file gives the last day that is covered.
+      const end = until % dayUsecs === 0 ? formatUtcDay(until - 1) : formatUtc(until);
+      return l10n.t(
+        'An exception ended on {0} UTC ({1}: {2}).',
+        end,
+        ruleText(rule),
+        ruleText(reason),
+      );
+    });
+  return distinct(sentences).slice(0, maxExceptions);
 }
 
 function formatUnreadRemark({ unread, unreadEdges, timeUsecs, lastUsecs }: Incident) {

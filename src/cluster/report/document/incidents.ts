@@ -1,6 +1,9 @@
 import * as l10n from '@vscode/l10n';
 import { buildIncidentChart } from '../../findings/wording/incidentChart';
-import { buildIncidentFooter } from '../../findings/wording/incidentFooter';
+import {
+  buildIncidentFooter,
+  describeEndedExceptions,
+} from '../../findings/wording/incidentFooter';
 import type { Incident } from '../../findings/wording/incident';
 import { dayOf } from '../../series';
 import { groupTitle, groupIncidents, formatOngoing } from '../../findings/incidentGroups';
@@ -63,7 +66,11 @@ export function buildIncidentLines(
   const line = (incident: Incident): readonly DocText[] => [
     { kind: 'strong', text: String(open.indexOf(incident) + 1) },
     levelBadge(incident.level),
-    incident.headline,
+    // The front page has no room, and leads to the stories.
+    [
+      incident.headline,
+      ...(from > 0 ? describeEndedExceptions(incident).map((text) => muted(` ${text}`)) : []),
+    ],
     muted(formatIncidentDays(incident, input)),
   ];
   const formatTime = (time: number): string => calendar.moment(time);

@@ -15,7 +15,7 @@ export function renderIncidentCard(
   incident: IncidentView,
   isExpanded: boolean,
 ): HTMLElement {
-  const { id, level, levelName, headline, reason, reopened, when } = incident;
+  const { id, level, levelName, headline, reason, reopened, endedException, when } = incident;
   const tone = level === 'informational' ? 'low' : level;
   const title = [
     element('span', { class: 'level' }, levelIcon(tone), levelName),
@@ -24,7 +24,9 @@ export function renderIncidentCard(
       { class: 'headline' },
       headline,
       ...(reason === undefined ? [] : [' ', element('span', { class: 'reason' }, reason)]),
-      reopened ? element('span', { class: 'reopened' }, reopened) : '',
+      ...[reopened, endedException].map((text) =>
+        text ? element('span', { class: 'reopened' }, text) : '',
+      ),
     ),
     element('span', { class: 'when' }, when),
   ];
