@@ -29,7 +29,7 @@ export async function followCluster(
   { cluster, source, clock, isActive, readAtMs, onStatus, onEvents, signal }: FollowOptions,
 ): Promise<void> {
   const { viewer } = status;
-  const policy = new LivePolicy(clock, () => viewer.isVisible() && isActive());
+  const policy = new LivePolicy(clock, () => viewer.isViewed?.() === true && isActive());
   const batches = tailEvents({
     source: source(),
     cluster,

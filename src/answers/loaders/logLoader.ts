@@ -42,6 +42,8 @@ export type LoadListener = (read: LoadedLogs) => void;
 export interface TailViewer {
   readonly wantsLive: () => boolean;
   readonly isVisible: () => boolean;
+  /** Whether its page is visible and still heard from. A remote host outlives a lost browser by hours. */
+  readonly isViewed?: () => boolean;
   /** Whether it only counts the new events. */
   readonly isPaused?: () => boolean;
 }

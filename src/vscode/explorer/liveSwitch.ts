@@ -11,7 +11,10 @@ import type { ExplorerDocument } from './explorerSource';
 import type { StreamScope } from '../../answers/explorerModel/streamScope';
 import { ArrivalTracker, listTimedRows } from '../../answers/loaders/arrivalTracker';
 import type { PageState } from '../../webview/explorer/messages';
-import { msToUsecs } from '../../log/time/units';
+import { msToUsecs, secondMs } from '../../log/time/units';
+
+/** A page pings its host several times within this. */
+const maxSilenceMs = 5 * secondMs;
 
 /**
  * Controls whether a tab shows new events. While paused, the rows do not change, and it polls to
@@ -25,6 +28,9 @@ export class LiveSwitch {
   private contextKeyState: Overview['live'] | undefined;
   private readonly loading: TabLoading;
   private readonly viewer: TailViewer;
+  /** When the page last sent a message. Unix ms. */
+  private heardAtMs = -Infinity;
+  private readonly listening: vscode.Disposable;
   /** Speaks for the tab while that is hidden. */
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
 
@@ -35,11 +41,14 @@ export class LiveSwitch {
     private readonly scope: StreamScope | undefined,
     private readonly isLoaded: () => boolean,
   ) {
-    this.loading = document.source.loading;
+    const { loading, nowMs } = document.source;
+    this.loading = loading;
+    this.listening = panel.webview.onDidReceiveMessage(() => (this.heardAtMs = nowMs()));
     this.viewer = {
       wantsLive: () => this.mode === 'on',
       isPaused: () => this.mode === 'paused',
       isVisible: () => panel.visible,
+      isViewed: () => panel.visible && nowMs() - this.heardAtMs < maxSilenceMs,
     };
     this.status.name = l10n.t('CloudHSM: Live Events');
   }
@@ -47,7 +56,7 @@ export class LiveSwitch {
   get state(): Overview['live'] {
     const { mode, loading } = this;
     if (loading.loader.follow === undefined) return 'unavailable';
-    if (!loading.isFollowing) return 'off';
+    if (!loading.isFollowedBy(this.viewer)) return 'off';
     return mode === 'restored' ? 'on' : mode;
   }
 
@@ -104,10 +113,12 @@ export class LiveSwitch {
   }
 
   private showStatusItem(): void {
-    const { mode, loading, status } = this;
-    const isWanted = mode !== 'off' && this.state !== 'unavailable' && !this.panel.visible;
+    const { mode, state, status } = this;
+    const isWanted = mode !== 'off' && state !== 'unavailable' && !this.panel.visible;
     const name = tabName(baseName(this.document.uri));
-    const shown = isWanted ? describeLive(name, mode, loading) : undefined;
+    const { error, loaded } = this.loading;
+    const following = { isFollowing: state !== 'off', error, loaded };
+    const shown = isWanted ? describeLive(name, mode, following) : undefined;
     if (shown === undefined) {
       status.hide();
       return;
@@ -127,6 +138,7 @@ export class LiveSwitch {
 
   dispose(): void {
     this.loading.unfollow(this.viewer);
+    this.listening.dispose();
     this.status.dispose();
   }
 

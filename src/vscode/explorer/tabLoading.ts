@@ -43,6 +43,11 @@ export class TabLoading implements vscode.Disposable {
     return this.following !== undefined;
   }
 
+  /** A failure ends every subscription, and each viewer restarts only its own. */
+  isFollowedBy(viewer: TailViewer): boolean {
+    return this.isFollowing && this.audiences.has(viewer);
+  }
+
   /**
    * Queues a read of what a search needs. Never rejects: see `error`.
    * @param outdated aborts fetches that only this search needs
@@ -94,6 +99,7 @@ export class TabLoading implements vscode.Disposable {
     const all: TailViewer = {
       wantsLive: () => [...audiences].some(({ wantsLive }) => wantsLive()),
       isVisible: () => [...audiences].some(({ isVisible }) => isVisible()),
+      isViewed: () => [...audiences].some(({ isViewed }) => isViewed?.() === true),
       isPaused: () => [...audiences].every(({ isPaused }) => isPaused?.() === true),
     };
     this.error = undefined;

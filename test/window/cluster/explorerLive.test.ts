@@ -3,7 +3,7 @@ import { eventText } from '../../../generators/sample/eventText';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
-import { rowAction, editorAction, menuItem } from '../treeActions';
+import { rowAction, editorAction, menuItem, rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 import { until } from '../../host/until';
 
@@ -200,6 +200,26 @@ describe('the explorer of a cluster in CloudWatch', () => {
     endpoint.live.cut();
     await item(`Live stopped: ${cluster} · No permission`).waitFor();
     await takePicture(window(), 'live-stopped');
+  });
+
+  it('shows Live only in the tab that restarts it, after access was denied to two', async () => {
+    const dot = (state: string) => explorer.page.locator(`.live .dot.${state}`);
+    const item = (text: string) => window().page.locator('.statusbar-item', { hasText: text });
+    await explore({ isLive: true });
+    await window().expandTreeRow(cluster);
+    await rowMenu(window(), 'hsm-a4tzqk7wnme', 'Show Live Events');
+    await explorer.scope.getByText('hsm-a4tzqk7wnme').waitFor();
+    await dot('on').waitFor();
+    const clearFault = endpoint.faults.add({ kind: 'accessDenied' });
+    endpoint.live.cut();
+    await dot('off').waitFor();
+    clearFault();
+    await explorer.page.getByRole('button', { name: 'Live', exact: true }).click();
+    await waitForLiveSessions(1);
+    await item(`Live stopped: ${cluster}`).waitFor();
+    await window().page.locator('.tab', { hasText: cluster }).first().click();
+    await item('Live: hsm-a4tzqk7wnme').waitFor();
+    await dot('off').waitFor();
   });
 
   it('shows a live session in the status bar while its tab is hidden, and ends it with the tab', async () => {
