@@ -460,22 +460,21 @@ export class ExplorerModel {
    * The current search with a term toggled.
    * @param not whether to exclude the term's matches
    */
-  withTerm(term: string, not = false): string {
-    const { search } = this.current;
+  withTerm(term: string, not = false, search = this.current.search): string {
     const wanted = not ? 'not' : 'only';
     return withTerm(search, term, findTermState(search, term) === wanted ? 'none' : wanted);
   }
 
   /** The current search with its time range replaced by one from the menu. */
-  withTime(term: string): string {
-    return withTime(this.current.search, term);
+  withTime(term: string, search = this.current.search): string {
+    return withTime(search, term);
   }
 
   /** The current search with a range selected in the chart, Unix ms. */
-  withRange(fromMs: number, toMs: number): string {
+  withRange(fromMs: number, toMs: number, search = this.current.search): string {
     return timeTerms(msToUsecs(fromMs), msToUsecs(toMs) - 1).reduce<string>(
       (text, term) => withTerm(text, term, 'only'),
-      this.current.search,
+      search,
     );
   }
 

@@ -134,6 +134,7 @@ export class ExplorerTab implements vscode.Disposable {
       send: (message) => this.outbox.send(message),
       showToast: (sentence) => this.outbox.send({ type: 'say', sentence }),
       request: (request) => this.request(request),
+      open: (request) => this.open(request),
       logError: (error) => this.handleError(error),
     };
     this.searches = new TabSearches(
@@ -293,7 +294,7 @@ export class ExplorerTab implements vscode.Disposable {
     this.outbox.send({ type: 'rowMenu', item });
   }
 
-  /** Applies a request from outside the tab. Back restores the search that it replaces. */
+  /** Applies a request. Back restores the search that it replaces. */
   open(request: TabRequest): void {
     const [from, view] = [this.searchText, this.views.current];
     this.request(request);
@@ -424,6 +425,7 @@ export class ExplorerTab implements vscode.Disposable {
     [this.isReady, this.isFirstLoad] = [true, false];
     const inherited = saved === undefined ? this.state : undefined;
     this.outbox.send({ type: 'strings', strings: explorerStrings(), state: inherited });
+    this.searches.seen = 0;
     this.notes.load();
     this.views.load(saved ?? inherited);
     if (isRestored) {
@@ -489,7 +491,7 @@ export class ExplorerTab implements vscode.Disposable {
       this.actions.remedy?.title ?? '',
     );
     if (this.followed !== undefined) this.outbox.send({ type: 'followed', link: this.followed });
-    this.table.show(overview, this.isReady);
+    this.table.show(overview, this.searches.seen, this.isReady);
     if (!this.isReady) return;
     this.views.update();
     if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });

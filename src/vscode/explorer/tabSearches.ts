@@ -27,6 +27,8 @@ interface SearchText {
 
 /** Serves a tab's search box: edits of the search, suggestions, recent searches and saved ones. */
 export class TabSearches {
+  /** How many searches the page has sent since it loaded. With that, it can tell an answer that is older than its text. */
+  seen = 0;
   private readonly history: SearchHistory;
   private readonly saved: SavedSearches;
 
@@ -45,21 +47,22 @@ export class TabSearches {
     const { text, outbox } = this;
     switch (message.type) {
       case 'search':
+        this.seen++;
         text.set(message.text);
         if (message.caret !== undefined)
           outbox.sendWithNext(this.suggestions(message.text, message.caret));
         break;
       case 'term':
-        text.set(model.withTerm(message.term, message.not));
+        text.set(model.withTerm(message.term, message.not, text.get()));
         break;
       case 'filter':
         text.set(withTerm(text.get(), message.term, message.state));
         break;
       case 'time':
-        text.set(model.withTime(message.term));
+        text.set(model.withTime(message.term, text.get()));
         break;
       case 'range':
-        text.set(model.withRange(message.from, message.to));
+        text.set(model.withRange(message.from, message.to, text.get()));
         break;
       case 'suggest':
         outbox.send(this.suggestions(message.text, message.caret));

@@ -107,13 +107,14 @@ export class TabTable {
   }
 
   /** @param isReady whether the page can scroll yet */
-  show(overview: Overview, isReady: boolean): void {
+  show(overview: Overview, searchesSeen: number, isReady: boolean): void {
     const { model, send } = this.tab;
     const { version } = overview;
     const top = findRow(model, this.top) ?? 0;
     const lines = model.lines(top, firstScreenLines);
     const selected = this.selectedLine(top === 0 ? lines : undefined);
-    send({ type: 'overview', overview, top, selected, anchor: findRow(model, this.anchor) });
+    const anchor = findRow(model, this.anchor);
+    send({ type: 'overview', overview, top, selected, anchor, searchesSeen });
     // Sending the first screen saves a round trip.
     send({ type: 'lines', version, first: top, lines });
     this.showDetails(this.hasDetails ? findRow(model, this.selected) : undefined);
@@ -127,10 +128,10 @@ export class TabTable {
 
   /** Goes to the newest gap, and then to each older one. */
   showGap(): void {
-    const { model, request } = this.tab;
+    const { model, open } = this.tab;
     const gap = nextGap(model.facts.missing, model.selection.search, this.selectedId);
     if (gap !== undefined)
-      request({ search: gap.search, mayKeepSearch: true, event: gap.id, focus: 'focusTable' });
+      open({ search: gap.search, mayKeepSearch: true, event: gap.id, focus: 'focusTable' });
   }
 
   copyRawText(): void {
@@ -200,7 +201,7 @@ export class TabTable {
     const client = this.selectedClientRow;
     const key = client?.log.line(client.row).key;
     if (key !== undefined) {
-      this.tab.request({ search: formatTerm('key', key) });
+      this.tab.open({ search: formatTerm('key', key) });
       return;
     }
     const { events, at } = this.events();
@@ -214,7 +215,7 @@ export class TabTable {
     const table = target && this.tab.model.facts.logs[target.log]?.table;
     if (table === undefined)
       this.tab.showToast(vscode.l10n.t('The event that created it is not in these logs.'));
-    this.tab.request({
+    this.tab.open({
       search:
         subject.kind === 'user'
           ? formatTerm('user', subject.name)

@@ -13,6 +13,8 @@ export interface TabContext {
   /** Shows a toast, which screen readers announce. */
   readonly showToast: (sentence: string) => void;
   readonly request: (request: TabRequest) => void;
+  /** Like `request`, but Back restores the search that it replaces. */
+  readonly open: (request: TabRequest) => void;
   readonly logError: (error: unknown) => void;
 }
 

@@ -83,6 +83,8 @@ export type ToPage =
       readonly overview: Overview;
       /** The line to scroll to the top. */
       readonly top: number;
+      /** How many of the page's `search` messages it takes into account. Omitted, it follows all. */
+      readonly searchesSeen?: number;
     })
   /** Where the selection is now, if the table had changed when the page selected. */
   | (SelectedLines & { readonly type: 'selection'; readonly version: number })

@@ -61,6 +61,7 @@ class Page {
   private state: PageState;
   /** The element that had focus before VS Code took it. */
   private focused: HTMLElement | undefined;
+  private searchesSent = 0;
 
   constructor(
     private readonly strings: ExplorerStrings,
@@ -78,7 +79,7 @@ class Page {
     this.links = links;
     this.search = new SearchLine({
       strings,
-      search: (text, caret) => send({ type: 'search', text, caret }),
+      search: (text, caret) => this.sendSearch(text, caret),
       suggest: (text, caret) => send({ type: 'suggest', text, caret }),
       remember: (text) => send({ type: 'remember', text }),
       leave: () => this.focusView(),
@@ -151,6 +152,8 @@ class Page {
         this.send(message);
         break;
       case 'overview':
+        if ((message.searchesSeen ?? Infinity) >= this.searchesSent)
+          this.search.show(message.overview);
         this.show(message.overview);
         this.events.receive(message);
         break;
@@ -195,6 +198,11 @@ class Page {
     const notes = coverage.notes.filter(({ isWarning }) => isWarning);
     this.showLive(isSilent && live !== 'unavailable' ? 'off' : live);
     this.coverage.show(isSilent ? { ...coverage, notes, isReading: false } : coverage);
+  }
+
+  /** Focuses the view if the page has the focus but nothing in it does: it is new, or the pressed button is gone. */
+  adoptFocus(): void {
+    if (document.hasFocus() && this.focused?.checkVisibility() !== true) this.focusView();
   }
 
   private createHost(view: ModuleViewId, links: LinkHost): ViewHost {
@@ -260,7 +268,6 @@ class Page {
     const before = this.overview;
     const { search, faults, coverage, live, empty, diagnosis } = overview;
     this.overview = overview;
-    this.search.show(overview);
     if (hasChangedParts(before, overview, 'scope')) this.scope.show(overview.scope);
     if (hasChangedParts(before, overview, 'times')) this.showTimes(overview);
     if (hasChangedParts(before, overview, 'live')) this.showLive(live);
@@ -333,6 +340,11 @@ class Page {
     event.stopPropagation();
   }
 
+  private sendSearch(text: string, caret?: number): void {
+    this.searchesSent++;
+    this.send({ type: 'search', text, ...(caret !== undefined && { caret }) });
+  }
+
   private follow(search: string, event?: string, toView: ViewId = 'events'): void {
     const link = { from: this.search.text, to: search, view: this.view, toView };
     // A link in a stream's tab may lead to another tab. If it does not, the extension answers with `followed`.
@@ -354,7 +366,7 @@ class Page {
     const link = trail.at(-1);
     if (link === undefined) return;
     this.setState({ trail: trail.slice(0, -1) });
-    this.send({ type: 'search', text: link.from });
+    this.sendSearch(link.from);
     this.choose(link.view);
     this.focusView();
   }
@@ -366,7 +378,7 @@ class Page {
       this.goBack();
       return;
     }
-    if (text.trim() !== '') this.send({ type: 'search', text: withoutLastTerm(text) });
+    if (text.trim() !== '') this.sendSearch(withoutLastTerm(text));
   }
 
   /** Ignores keys until a prompt has opened. An early Enter would press the button again, and discard the answers. */
@@ -416,5 +428,8 @@ watchHost(
   (ping) => api.postMessage(ping),
   (isSilent) => page?.showHostState(isSilent),
 );
-window.addEventListener('message', ({ data }) => [data as PostedToPage].flat().forEach(receive));
+window.addEventListener('message', ({ data }) => {
+  [data as PostedToPage].flat().forEach(receive);
+  page?.adoptFocus();
+});
 api.postMessage({ type: 'ready', state: api.getState() });

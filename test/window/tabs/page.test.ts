@@ -2,6 +2,8 @@ import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import type { Browser } from 'playwright-core';
+import { warningNote } from '../../../src/answers/explorerModel/pageNotes';
+import type { PageNote } from '../../../src/answers/explorerModel/viewModel';
 import { explorerStrings } from '../../../src/webview/explorer/explorerStrings';
 import type { FromPage, PageState, ToPage } from '../../../src/webview/explorer/messages';
 import { incident } from '../../fixtures/explorerPages';
@@ -40,6 +42,40 @@ describe('the page of an interrupted explorer, in a browser of its own', () => {
     assert.equal(await live.count(), 0);
     await view.send({ type: 'ping' });
     assert.deepEqual([await notice.count(), await live.count()], [0, 1]);
+  });
+
+  it('keeps the typed text while a busy host answers earlier keys, and then follows the host', async () => {
+    const view = await open('', {});
+    const box = view.page.getByRole('combobox');
+    const answer = async (search: string, searchesSeen: number): Promise<string> => {
+      const overview = { ...incident, search };
+      await view.send({ type: 'overview', overview, top: 0, selected: undefined, searchesSeen });
+      return box.inputValue();
+    };
+    await box.pressSequentially('bob');
+    await box.press('Enter');
+    assert.deepEqual(
+      [await answer('', 0), await answer('b', 1), await answer('bo', 2), await answer('failed', 3)],
+      ['bob', 'bob', 'bob', 'failed'],
+    );
+  });
+
+  it('focuses the table at first, and when the focused button goes, but leaves the search box alone', async () => {
+    const view = await open('', {});
+    const { page } = view;
+    const showNotes = (...notes: PageNote[]): Promise<void> => {
+      const overview = { ...incident, coverage: { ...incident.coverage, notes } };
+      return view.send({ type: 'overview', overview, top: 0, selected: undefined });
+    };
+    const failure = warningNote('Refused.', { id: 'remedy', label: 'Try Again' });
+    await page.locator('.grid:focus').waitFor();
+    await showNotes(failure);
+    await page.getByRole('button', { name: 'Try Again' }).press('Enter');
+    await showNotes();
+    await page.locator('.grid:focus').waitFor();
+    await page.keyboard.press('/');
+    await showNotes(failure);
+    assert.equal(await page.locator('input:focus').count(), 1);
   });
 
   it('goes back within the tab on a trail that 0.8.0 saved from a stream’s tab', async () => {
