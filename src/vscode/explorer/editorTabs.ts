@@ -40,6 +40,19 @@ export async function openEditorTab(
   });
 }
 
+/** Resolves once a panel is the active editor, or has closed. */
+export async function waitUntilActive(
+  panel: vscode.WebviewPanel,
+  closed: AbortSignal,
+): Promise<void> {
+  if (closed.aborted || panel.active) return;
+  // The listeners end with the panel.
+  await new Promise<void>((resolve) => {
+    panel.onDidChangeViewState(() => panel.active && resolve());
+    panel.onDidDispose(() => resolve());
+  });
+}
+
 /**
  * Closes all explorers of a URI, because VS Code keeps their shared document until the last has closed.
  * An empty tab holds each one's place until `openAgain` has finished: a group would close with its last tab.

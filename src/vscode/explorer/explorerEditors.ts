@@ -6,7 +6,6 @@ import { parseExplorerUri, explorerUri } from '../addresses/explorerAddress';
 import { mergedName } from '../addresses/tabName';
 import type { KnownListings } from '../listings/knownListings';
 import { HumanError } from '../../sources/humanError';
-import { clusterFromLogGroup } from '../../sources/model/logGroup';
 import {
   openExplorerSource,
   type ExplorerSource,
@@ -20,7 +19,9 @@ import {
   findEditorTabs,
   openEditorTab,
   replaceEditorTabs,
+  waitUntilActive,
 } from './editorTabs';
+import { readAhead } from './readAhead';
 import { TabStates } from './tabStates';
 import { HeldExplorerLogs } from './heldLogs';
 import { ExplorerTab } from './explorerTab';
@@ -106,10 +107,12 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     viewColumn?: vscode.ViewColumn,
   ): Promise<void> {
     await this.replacing;
-    const [panel, tab] = this.find(uri, vscode.window.tabGroups.activeTabGroup.viewColumn) ?? [];
-    if (tab !== undefined && tab.document.source.connection?.isOutdated !== true) {
-      await openEditorTab(uri, panel?.viewColumn);
-      tab.open(request);
+    const found = this.find(uri, vscode.window.tabGroups.activeTabGroup.viewColumn);
+    if (found !== undefined) {
+      const [panel, tab] = found;
+      await openEditorTab(uri, panel.viewColumn);
+      if (tab.document.source.connection?.isOutdated) await this.reconnect(panel, tab, request);
+      else tab.open(request);
       return;
     }
     const [listed] = findEditorTabs(uri);
@@ -119,9 +122,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     // A tab that was merely not restored has taken the request by now, unless the user has left it again.
     const isIgnored = this.openings.get(uri.toString()) === opening;
     if (listed === undefined || !isIgnored || findEditorTabs(uri)[0]?.isActive !== true) return;
-    const replaced = this.replace(uri, request);
-    this.replacing = Promise.allSettled([replaced]);
-    await replaced;
+    await this.replace(uri, request);
   }
 
   /** Keeps the logs of an address open for a text view. */
@@ -154,6 +155,8 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     const dispose = (): void => {
       if (--shared.users > 0) return;
       if (this.sources.get(key) === shared) this.sources.delete(key);
+      // The edit may yet be undone, and all tabs then share one Live session again.
+      if (known !== undefined && known.users > 0) getOrAdd(this.sources, key, () => known);
       source.dispose();
     };
     return { uri, address, source, dispose };
@@ -173,12 +176,10 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     tab.open(request);
     this.tabs.set(panel, tab);
     const followed = this.host.knownListings.follow(uri, document.source.loading);
-    const closed = new AbortController();
-    this.listHsms(tab, closed.signal).catch((error: unknown) => {
-      if (!closed.signal.aborted && !(error instanceof HumanError)) this.host.logError(error);
+    this.listHsms(tab).catch((error: unknown) => {
+      if (!tab.isClosed && !(error instanceof HumanError)) this.host.logError(error);
     });
     panel.onDidDispose(() => {
-      closed.abort();
       followed.dispose();
       this.tabs.delete(panel);
       for (const [text, origin] of this.origins) if (origin === tab) this.origins.delete(text);
@@ -198,6 +199,27 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       loader.request(ReadAction.reload, search);
   }
 
+  /** Replaces a tab whose connection has changed, once the new settings have brought its events. */
+  private async reconnect(
+    panel: vscode.WebviewPanel,
+    tab: ExplorerTab,
+    request: TabRequest,
+  ): Promise<void> {
+    const { uri } = tab.document;
+    const successor = await this.openCustomDocument(uri);
+    try {
+      const isReady = await readAhead(tab, successor.source);
+      // Replacing takes the focus, and the user may have left the tab meanwhile.
+      if (isReady) await waitUntilActive(panel, tab.closed);
+      await this.replacing;
+      if (tab.isClosed) return;
+      if (isReady && !successor.source.loading.isSuspended) await this.replace(uri, request);
+      else tab.open(request);
+    } finally {
+      successor.dispose();
+    }
+  }
+
   /** Gives each tab of a URI a successor with its state. The active one opens last, and gets the request. */
   private replace(uri: vscode.Uri, request: TabRequest): Promise<void> {
     const successors = findEditorTabs(uri).map(({ group, isPinned }, index) => ({
@@ -206,22 +228,23 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       request: index === 0 ? request : {},
       inherited: this.states.get({ uri: uri.toString(), column: group.viewColumn }),
     }));
-    return replaceEditorTabs(uri, async () => {
+    const replaced = replaceEditorTabs(uri, async () => {
       for (const successor of successors.toReversed()) {
         this.openings.set(uri.toString(), successor);
         await openEditorTab(uri, successor.column);
         if (successor.isPinned) await vscode.commands.executeCommand('workbench.action.pinEditor');
       }
     });
+    this.replacing = Promise.allSettled([replaced]);
+    return replaced;
   }
 
   /** Asks CloudHSM which HSMs still exist, as the sidebar does. The tab works without an answer. */
-  private async listHsms(tab: ExplorerTab, signal: AbortSignal): Promise<void> {
-    const { address, source } = tab.document;
-    if (address.kind !== 'cluster' || source.loading.isSuspended) return;
-    const health = await source.connection?.source().health?.();
-    const facts = await health?.facts(clusterFromLogGroup(address.logGroup), signal);
-    tab.setCurrentHsms(facts?.hsms.map(({ id }) => id) ?? []);
+  private async listHsms(tab: ExplorerTab): Promise<void> {
+    const { listHsms, loading } = tab.document.source;
+    if (listHsms === undefined || loading.isSuspended) return;
+    const hsms = await listHsms(tab.closed);
+    tab.setCurrentHsms(hsms?.map(({ id }) => id) ?? []);
   }
 
   /** Finds a tab by URI, preferring the given column. */

@@ -19,6 +19,7 @@ import type { FolderOptions } from '../../sources/fetch/streamFolders';
 import { systemClock } from '../../sources/clock';
 import { readGroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { sampleConnectionName } from '../../sources/model/connection';
+import type { ClusterFacts } from '../../sources/model/healthSource';
 import { HumanError } from '../../sources/humanError';
 import type { Connections } from '../../sources/connections/connections';
 import { toMsRange, allTime } from '../../sources/model/timeRange';
@@ -49,6 +50,8 @@ export interface ExplorerSource {
   readonly connection?: PinnedConnection;
   /** Only for a cluster: its name and region in the connection that its events came from. */
   readonly identify?: () => ClusterIdentity | undefined;
+  /** Only for a cluster: asks CloudHSM for its current HSMs, and remembers its name. */
+  readonly listHsms?: (signal: AbortSignal) => Promise<ClusterFacts['hsms'] | undefined>;
   /** Only for a cluster: call it when the user reloads, to repeat what else has failed on its connection. */
   readonly requestRetries?: () => void;
   /** Adds a log's document URI, for exports and text views. */
@@ -78,6 +81,12 @@ export interface ExplorerSourceHost {
   readonly logError: (error: unknown) => void;
 }
 
+/** What the tabs of a cluster keep for a reload of the window. */
+interface TabMemory extends ClusterMemory {
+  /** Untrusted. */
+  readonly nameTag?: string | undefined;
+}
+
 export async function openExplorerSource(
   address: ExplorerAddress,
   host: ExplorerSourceHost,
@@ -101,8 +110,8 @@ async function openClusterSource(
   const cluster = listed.name;
   const settingsKey = `${key} ${JSON.stringify(pinned.settings ?? {})}`;
   // Up to version 0.8.0, all settings of a connection shared one entry.
-  const remembered = (): ClusterMemory => globalState.get(settingsKey, globalState.get(key, {}));
-  const remember = (memory: ClusterMemory): void =>
+  const remembered = (): TabMemory => globalState.get(settingsKey, globalState.get(key, {}));
+  const remember = (memory: TabMemory): void =>
     void globalState.update(settingsKey, memory).then(undefined, logError);
   const loader = new ClusterLoader({
     cluster: listed,
@@ -117,7 +126,14 @@ async function openClusterSource(
   const files = new FileLoader(() => clients.map((source) => fileInputOf(source, host)), true);
   const listHsms = async (signal: AbortSignal) => {
     const health = await source().health?.();
-    return (await health?.facts(listed, signal))?.hsms;
+    const facts = await health?.facts(listed, signal);
+    if (facts !== undefined && !signal.aborted)
+      remember({ ...remembered(), nameTag: facts.nameTag });
+    return facts?.hsms;
+  };
+  const identify = (): ClusterIdentity | undefined => {
+    const known = pinned.opened?.identify?.(listed);
+    return known && { ...known, nameTag: known.nameTag ?? remembered().nameTag };
   };
   const { loading, watch } = startLoading(
     clients.length === 0 ? loader : new LoaderWithClients(loader, files, listHsms, lifetime.signal),
@@ -147,7 +163,8 @@ async function openClusterSource(
     loading,
     connection: pinned,
     safety,
-    identify: () => pinned.opened?.identify?.(listed),
+    identify,
+    listHsms,
     nowMs,
     sourceLog: (log, search) => {
       const { obstacle } = pinned;

@@ -29,6 +29,8 @@ import type { TabLoading } from './tabLoading';
 import { ModelScheduler } from './modelScheduler';
 import { PageOutbox } from './pageOutbox';
 import { addLoadingStatus } from './loadingStatus';
+import { baseName } from '../addresses/tabName';
+import { clusterTitle } from '../ui/clusterTitle';
 import { expectEchoes } from '../ui/pageEcho';
 import { zoneKey } from '../ui/panelPage';
 import { renderTableText } from './tableText';
@@ -83,9 +85,12 @@ export class ExplorerTab implements vscode.Disposable {
   /** The link that has replaced the search, until the page is told. */
   private followed: FollowedLink | undefined;
   private currentHsms: readonly string[] | undefined;
+  private shownNameTag: string | undefined;
   private loadAbort = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
-  isClosed = false;
+  private readonly lifetime = new AbortController();
+  /** Aborts when the tab closes. */
+  readonly closed = this.lifetime.signal;
   /** Checks `isClosed` first, because a disposed panel throws. */
   private readonly isShown = (): boolean => !this.isClosed && this.panel.visible;
 
@@ -193,10 +198,14 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.isClosed = true;
+    this.lifetime.abort();
     clearTimeout(this.debounce);
     this.loadAbort.abort();
     this.subscriptions.dispose();
+  }
+
+  get isClosed(): boolean {
+    return this.closed.aborted;
   }
 
   /** The latest search as it was typed, which may still be running. */
@@ -468,8 +477,18 @@ export class ExplorerTab implements vscode.Disposable {
     void this.loading.loadFor(this.search, this.loadAbort.signal, this.isShown);
   }
 
+  /** Puts a cluster's name in its tab's title. Older versions of VS Code ignore that. */
+  private showTitle(): void {
+    const { uri, source } = this.document;
+    const nameTag = source.identify?.()?.nameTag;
+    if (nameTag === this.shownNameTag || this.model.facts.scope !== undefined) return;
+    this.shownNameTag = nameTag;
+    this.panel.title = clusterTitle(baseName(uri), nameTag);
+  }
+
   private show(): void {
     this.live.showState();
+    this.showTitle();
     const isNew = this.isFirstLoad && this.state === undefined;
     if (isNew && this.panel.visible && this.model.overview.lines > 0)
       this.outbox.send({ type: 'strings', strings: explorerStrings(), isEarly: true });

@@ -175,6 +175,11 @@ function createCloudWatchTests(
       await lab.connect(lab.otherAccount);
       await waitForCount(events, '.*"prod" has changed');
       await takePicture(window(), 'explorer-connection-changed');
+      const recover = lab.otherAccount.faults.add({ kind: 'accessDenied' });
+      await reloadEvents();
+      await waitForCount(events, '.*These are the earlier events.*do not allow');
+      await takePicture(window(), 'explorer-new-settings-fail');
+      recover();
 
       await lab.showStreams();
       await explorer.open(labHsm(2));

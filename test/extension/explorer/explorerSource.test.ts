@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import * as path from 'node:path';
+import * as vscode from 'vscode';
+import { parseExplorerUri } from '../../../src/vscode/addresses/explorerAddress';
+import {
+  type ExplorerSourceHost,
+  openExplorerSource,
+} from '../../../src/vscode/explorer/explorerSource';
+import { TabStates } from '../../../src/vscode/explorer/tabStates';
+import { ConnectionRetries } from '../../../src/vscode/platform/connectionRetries';
+import { projectRoot } from '../../host/projectPaths';
+
+type Values = Record<string, unknown>;
+
+function memento(values: Values): vscode.Memento {
+  return {
+    keys: () => Object.keys(values),
+    get: (key: string, fallback?: unknown) => values[key] ?? fallback,
+    update: (key, value) => Promise.resolve(void (values[key] = value)),
+  };
+}
+
+describe('a cluster’s tab that version 0.9.0 stored', () => {
+  const tab = { uri: 'cloudhsm:/Mock/cluster-abcdefghijk', column: 1 };
+  const settings = { name: 'Mock', region: 'us-east-1', endpoint: 'http://127.0.0.1:41277' };
+  let stored: Record<'workspaceState' | 'globalState', Values>;
+  beforeEach(async () => {
+    const file = path.join(projectRoot, 'test/fixtures/released/explorerTab-0.9.0.json');
+    stored = JSON.parse(await readFile(file, 'utf8')) as typeof stored;
+  });
+
+  /** Opens the cluster as a new window does, with a source that sends no request. */
+  function open(connection: typeof settings) {
+    const never = new vscode.EventEmitter().event;
+    const facts = () => Promise.resolve({ nameTag: 'production', hsms: [] });
+    const source = { identify: () => ({ id: 'a' }), health: () => Promise.resolve({ facts }) };
+    const host = {
+      connections: { byName: () => connection, source: () => source, onDidChange: never },
+      listings: { of: () => [], onDidChange: never },
+      retries: new ConnectionRetries(),
+      globalState: memento(stored.globalState),
+      logError: assert.ifError,
+    };
+    const address = parseExplorerUri(vscode.Uri.parse(tab.uri))!;
+    return openExplorerSource(address, host as unknown as ExplorerSourceHost);
+  }
+
+  it('has its whole state', () => {
+    const states = new TabStates(memento(stored.workspaceState), () => [tab], assert.ifError);
+    const { search, view, isPaused } = states.get(tab) ?? {};
+    assert.deepEqual([search, view, isPaused], ['deleted', 'users', true]);
+  });
+
+  it('keeps its streams, and gains a name that only the same settings see after a reload', async () => {
+    const first = await open(settings);
+    assert.equal(first.identify?.()?.nameTag, undefined);
+    await first.listHsms?.(new AbortController().signal);
+    assert.deepEqual(Object.values(stored.globalState)[0], {
+      streams: ['hsm-aaaaaaaaaaa'],
+      nameTag: 'production',
+    });
+    const later = [await open(settings), await open({ ...settings, region: 'eu-west-1' })];
+    const names = later.map((source) => source.identify?.()?.nameTag);
+    for (const source of [first, ...later]) source.dispose();
+    assert.deepEqual(names, ['production', undefined]);
+  });
+});

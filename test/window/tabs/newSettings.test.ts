@@ -1,0 +1,53 @@
+import * as assert from 'node:assert/strict';
+import { labHsm } from '../../fixtures/labStreams';
+import { editorAction } from '../treeActions';
+import { labCluster, TabLab } from './tabLab';
+
+describe('Reload Events after an edit of the connection, while the new events are slow', () => {
+  const lab = new TabLab();
+  const { window, explorer } = lab;
+  const progress = () =>
+    window().page.locator('.notification-toast', { hasText: 'with the new settings' });
+
+  /** @returns ends the delay of later requests */
+  async function beginReload(milliseconds: number): Promise<() => void> {
+    await lab.showStreams();
+    await explorer.open(labCluster);
+    await explorer.waitForCoverage(/^16 events/);
+    await lab.connect(lab.otherAccount);
+    await explorer.waitForCoverage('has changed');
+    const endDelay = lab.otherAccount.faults.add({ kind: 'latency', milliseconds });
+    await editorAction(window(), 'Reload Events');
+    await progress().waitFor();
+    return endDelay;
+  }
+
+  it('keeps the rows if it is cancelled, and shares one Live session once the edit is undone', async () => {
+    await beginReload(3_600_000);
+    await progress().getByRole('button', { name: 'Cancel' }).click();
+    await explorer.waitForCoverage(/^16 events.*has changed/);
+    await lab.connect(lab.endpoint);
+    await explorer.waitForCoverage(/^16 events(?!.*has changed)/);
+    await explorer.page.getByRole('button', { name: 'Live', exact: true }).click();
+    await lab.showStreams();
+    await explorer.open(labHsm(1));
+    await explorer.waitForCoverage(/^6 events.*charges/);
+  });
+
+  it('ends with the tab', async () => {
+    await beginReload(3_600_000);
+    await window().closeAll();
+    await progress().waitFor({ state: 'detached' });
+    assert.deepEqual(await window().tabs(), []);
+  });
+
+  it('does not take the user from another editor, and shows the events on their return', async () => {
+    const endDelay = await beginReload(10_000);
+    await lab.hide();
+    endDelay();
+    await progress().waitFor({ state: 'detached' });
+    await window().waitForEditor('notes.txt');
+    await lab.clickTab(labCluster);
+    await explorer.waitForCoverage(/^4 events(?!.*has changed)/);
+  });
+});
