@@ -3,10 +3,9 @@ import { dayUsecs } from '../../../log/time/units';
 import { copyDelayUsecs } from '../tables/copies';
 import type { HsmEntry, Backup, HsmTransition } from '../tables/hsms';
 import type { RecordTables } from '../tables/recordTables';
+import { type GapWitnesses, maxWitnesses } from './gapWitnesses';
 import type { ReplayEvent, ReplayBoot } from './replayEvent';
 
-/** How many of the latest HSMs are consulted about a gap. A cluster has at most 28, but a file may name any number. */
-const maxWitnesses = 256;
 /** A smaller step back in time is not a clock change: an HSM may number and time two events in different orders. */
 const maxDisorderUsecs = 1_000_000;
 /** An HSM replaces another only if it joins within a day of the other's end. */
@@ -21,7 +20,10 @@ export class HsmEvents {
   private readonly additions: number[] = [];
   private backup: Backup | undefined;
 
-  constructor(private readonly tables: RecordTables) {}
+  constructor(
+    private readonly tables: RecordTables,
+    private readonly gapWitnesses: GapWitnesses,
+  ) {}
 
   /** Call for every event, before its command is applied. */
   next(event: ReplayEvent): void {
@@ -41,6 +43,7 @@ export class HsmEvents {
     }
     if (boot.isOneHsm) {
       if (sequence !== boot.sequence + 1) this.checkSequence(event, sequence);
+      this.gapWitnesses.next(event);
       if (timeUsecs < boot.timeUsecs - maxDisorderUsecs && sequence > boot.sequence)
         this.addTransition('setback', event, boot);
       boot.sequence = sequence;
@@ -171,26 +174,12 @@ export class HsmEvents {
           from,
           to: timeUsecs,
         });
-        boot.addGap(sequence, from, timeUsecs, this.mayHideLogin(boot, from));
+        this.gapWitnesses.addGap(boot, boot.addGap(sequence, from, timeUsecs));
         boot.hsmEntry.gapEndUsecs = timeUsecs;
         this.tables.keys.addGap(boot.hsmEntry, from);
       }
       boot.unnumbered = 0;
     }
-  }
-
-  /** Whether a gap could hide a login. Every HSM records each login, so another complete log can rule that out. */
-  private mayHideLogin(boot: ReplayBoot, since: number): boolean {
-    const hasWitness = this.tables.hsms
-      .slice(-maxWitnesses)
-      .some(
-        (other) =>
-          other !== boot.hsmEntry &&
-          other.endedUsecs === undefined &&
-          other.firstUsecs - other.aheadUsecs <= since - boot.aheadUsecs &&
-          other.gapEndUsecs - other.aheadUsecs < since - boot.aheadUsecs,
-      );
-    return !hasWitness || this.tables.logins.isMissingOn(boot, since);
   }
 
   /** Applies commands that affect the HSM itself. */

@@ -7,6 +7,7 @@ import { isWidespread } from '../../series';
 import { CommandEvents } from './commandEvents';
 import { nameCopiedLogs } from './copiedLogs';
 import { visitInOrder, type EventVisitor } from './eventMerge';
+import { GapWitnesses } from './gapWitnesses';
 import { HsmClocks } from './hsmClocks';
 import { HsmEvents } from './hsmEvents';
 import { HsmEntry, type HsmGap } from '../tables/hsms';
@@ -74,7 +75,8 @@ export class Replay implements EventVisitor {
   /** By `bootId`: the log that the events of a copy count for. */
   private readonly originalLogs = new Map<string, number | undefined>();
   private readonly clocks = new HsmClocks();
-  private readonly hsmEvents = new HsmEvents(this.tables);
+  private readonly gapWitnesses = new GapWitnesses(this.tables);
+  private readonly hsmEvents = new HsmEvents(this.tables, this.gapWitnesses);
   private readonly senderEvents = new SenderEvents(this.tables);
   private readonly commandEvents: CommandEvents | undefined;
   /** The time of the last event, Unix µs. */
@@ -177,9 +179,8 @@ export class Replay implements EventVisitor {
   /** Counts the facts that also change the sender of earlier commands. */
   private get lateFacts(): number {
     const { userIds, logins, witnesses, names, layout } = this.tables;
-    return (
-      userIds.learnedCount + logins.foundLate + witnesses.size + names.respelled + layout.changes
-    );
+    const ofLogins = logins.foundLate + this.gapWitnesses.clearedCount;
+    return userIds.learnedCount + ofLogins + witnesses.size + names.respelled + layout.changes;
   }
 
   /** Preallocates the columns for a busy log, to avoid copying them as they grow. */

@@ -14,6 +14,10 @@ export class ReplayBoot extends BootConnections {
   timeUsecs = NaN;
   /** The number of events since the last one with a sequence number. */
   unnumbered = 0;
+  /** Since when it lacks no event, by the cluster's clock, Unix µs. */
+  unbrokenSinceUsecs = NaN;
+  /** The first gap in `GapWitnesses` that it has not yet logged beyond. */
+  nextGapToWitness = 0;
   /** The rest of the same boot, if its sequence numbers restart. */
   renumbered: { readonly sinceUsecs: number; readonly boot: ReplayBoot } | undefined;
 

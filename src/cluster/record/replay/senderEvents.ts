@@ -169,7 +169,9 @@ export class SenderEvents {
     const hasFailed = fields.facts.ended === OutcomeCode.failure;
     const original = copies.pair(command, subject, event, name, hasFailed);
     if (original === undefined) return false;
-    if (subject !== undefined && name !== original.by) {
+    // Session keys on two HSMs can have one handle, so the two deletions may have two senders.
+    const mayDiffer = subject === undefined || fields.facts.command === 'destroy-key';
+    if (!mayDiffer && name !== original.by) {
       if (name === undefined) witnesses.set(ref, original.event);
       else witnesses.set(original.event, ref);
     }

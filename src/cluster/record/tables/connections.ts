@@ -95,8 +95,8 @@ export class BootConnections {
   gapEndUsecs = NaN;
   /** The time of the last event before that gap. */
   gapStartUsecs = -Infinity;
-  /** The ends of gaps that could hide a login. */
-  private readonly doubtfulGapEnds = new StepFunction<number>();
+  /** By the end of each gap: its own index while it could hide a login, and then that of an earlier gap, or `none`. */
+  private readonly gaps = new StepFunction<number>();
   readonly hsmNumber: number;
 
   /** @param hsmLogins shared by the whole cluster */
@@ -107,13 +107,31 @@ export class BootConnections {
     this.hsmNumber = hsmLogins.logins.hsmNumber(hsm);
   }
 
-  /** @param isDoubtful whether the gap could hide a login */
-  addGap(end: number, from: number, timeUsecs: number, isDoubtful: boolean): void {
+  /**
+   * Adds a gap, which could hide a login until it is cleared.
+   * @returns its index
+   */
+  addGap(end: number, from: number, timeUsecs: number): number {
     this.firstPossibleLogin = Math.min(this.firstPossibleLogin, end);
     this.gapEnd = end;
     this.gapStartUsecs = from;
     this.gapEndUsecs = timeUsecs;
-    if (isDoubtful) this.doubtfulGapEnds.add(end, end);
+    const index = this.gaps.values.length;
+    this.gaps.add(end, index);
+    return index;
+  }
+
+  /** Records that a gap hides no login. */
+  clearGap(index: number): void {
+    this.gaps.values[index] = this.lastDoubtfulGap(index - 1);
+  }
+
+  /** The index of the last gap that could hide a login, up to a given one, or `none`. */
+  private lastDoubtfulGap(last: number): number {
+    const { values } = this.gaps;
+    let index = last;
+    while (index !== none && values[index] !== index) index = values[index] ?? none;
+    return index;
   }
 
   /**
@@ -160,9 +178,9 @@ export class BootConnections {
    * user rules that out, but only back to the last gap before it.
    */
   isDoubtful(hsmLogin: number, sequence: number): boolean {
-    const { doubtfulGapEnds: gaps, hsmLogins } = this;
-    const index = gaps.indexAt(sequence);
-    if (index === none || (gaps.values[index] ?? 0) <= hsmLogins.from.at(hsmLogin)) return false;
-    return gaps.indexAt(hsmLogins.named.at(hsmLogin)) !== index;
+    const { gaps, hsmLogins } = this;
+    const gap = this.lastDoubtfulGap(gaps.indexAt(sequence));
+    if (gap === none || gap <= gaps.indexAt(hsmLogins.from.at(hsmLogin))) return false;
+    return this.lastDoubtfulGap(gaps.indexAt(hsmLogins.named.at(hsmLogin))) !== gap;
   }
 }

@@ -36,7 +36,8 @@ export class LoginTracker {
 
   constructor(private readonly onConnectionLost: OnConnectionLost) {}
 
-  private get delay(): number {
+  /** The maximum delay between the copies of a login. */
+  get delayUsecs(): number {
     return this.areSlow ? copyDelayUsecs : maxDelayUsecs;
   }
 
@@ -84,7 +85,7 @@ export class LoginTracker {
     if (!all.isOpen(login)) this.hsmLogins.to.set(hsmLogin, boot.sequence);
     if (original !== none) {
       const before = this.before.at(original);
-      const isRecent = all.clusterKnown.at(before) >= now - this.delay;
+      const isRecent = all.clusterKnown.at(before) >= now - this.delayUsecs;
       if (isRecent && !this.isRecordedOn(before, boot.hsmNumber)) this.twins.add(before, original);
       return all.event.at(original);
     }
@@ -108,7 +109,7 @@ export class LoginTracker {
     if (this.all.hsms.length === 1) return none;
     let login = latest;
     for (let left = maxAtOnce; left > 0 && login !== none; left--) {
-      if (this.all.clusterKnown.at(login) < now - this.delay) break;
+      if (this.all.clusterKnown.at(login) < now - this.delayUsecs) break;
       if (!this.isRecordedOn(login, hsm)) return login;
       login = this.before.at(login);
     }
@@ -263,11 +264,29 @@ export class LoginTracker {
   isMissingOn({ hsmNumber, aheadUsecs }: BootConnections, sinceUsecs: number): boolean {
     const { all } = this;
     // The copy of an earlier login may still have been on its way.
-    const from = sinceUsecs - aheadUsecs - maxDelayUsecs;
+    const from = sinceUsecs - aheadUsecs - this.delayUsecs;
     for (let login = all.length - 1; login >= 0 && all.clusterKnown.at(login) >= from; login--) {
-      if (!Number.isNaN(all.event.at(login)) && !this.isRecordedOn(login, hsmNumber)) return true;
+      if (this.lacksLogin(hsmNumber, login)) return true;
     }
     return false;
+  }
+
+  /**
+   * Whether an HSM lacks a login that others recorded just after its gap had ended.
+   * @param first the first login after the gap
+   * @param gapEndUsecs by the cluster's clock
+   */
+  isLateCopyMissingOn({ hsmNumber }: BootConnections, first: number, gapEndUsecs: number): boolean {
+    const { all } = this;
+    const to = gapEndUsecs + this.delayUsecs;
+    for (let login = first; login < all.length && all.clusterKnown.at(login) <= to; login++) {
+      if (this.lacksLogin(hsmNumber, login)) return true;
+    }
+    return false;
+  }
+
+  private lacksLogin(hsm: number, login: number): boolean {
+    return !Number.isNaN(this.all.event.at(login)) && !this.isRecordedOn(login, hsm);
   }
 
   private isRecordedOn(login: number, hsm: number): boolean {

@@ -7,7 +7,13 @@ import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { seededRandom } from '../../../../generators/sample/random';
-import { clusterStory, smallCluster, recordLogs } from '../../../fixtures/cluster/clusterStory';
+import { caseCount } from '../../../host/caseCount';
+import {
+  clusterStory,
+  smallCluster,
+  recordLogs,
+  simulateWork,
+} from '../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 
@@ -62,6 +68,25 @@ describe('the record of a cluster', () => {
         if (name === undefined) continue;
         names++;
         assert.equal(name, event.by, `${event.opcode} ${event.hsm} ${event.sequence}`);
+      }
+    }
+    assert.ok(names > 500, `${names} names`);
+  });
+
+  it('names no wrong sender when all HSMs lack the same periods', () => {
+    let names = 0;
+    for (let seed = 1; seed <= caseCount(30); seed++) {
+      const random = seededRandom(seed);
+      const cluster = smallCluster(seed, false);
+      simulateWork(cluster, 200);
+      const times = cluster.events.flat().map(({ usecs }) => usecs);
+      const edges = Array.from({ length: 30 }, () => random.pick(times));
+      const isKept = (event: KnownEvent): boolean =>
+        edges.filter((edge) => edge <= event.usecs).length % 2 === 0;
+      for (const { event, name } of senderNames(cluster, isKept)) {
+        if (name === undefined) continue;
+        names++;
+        assert.equal(name, event.by, `seed ${seed}: ${event.hsm} ${event.sequence}`);
       }
     }
     assert.ok(names > 500, `${names} names`);

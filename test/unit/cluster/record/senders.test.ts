@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
-import { scriptedLogs } from '../../../fixtures/cluster/scriptedLog';
+import { scriptedLogs, scriptedRecord } from '../../../fixtures/cluster/scriptedLog';
 import { contextOfLines } from '../findings/scriptedAudit';
 
 const exportKey = 'WRAP_KEY 7';
@@ -54,5 +55,67 @@ describe('the sender of a command after a gap', () => {
     for (let end = text.lastIndexOf('Time'); end <= text.length; end++)
       names.add(exporters(text.slice(0, end))[0]);
     assert.deepEqual([...names], [undefined, 'mallory']);
+  });
+});
+
+describe('another HSM as the witness of a gap', () => {
+  /** HSM a lacks an event between bob's login and an export. */
+  const withGap = ['0 a 1.1 LOGIN bob', '0 b 1.1 LOGIN bob', '10 a 1.1 -', `20 a 1.1 ${exportKey}`];
+  const backup = '9.1 BACKUP_BEGIN';
+  const logsWith = (...lines: string[]) => scriptedLogs(...withGap, ...lines);
+  const exporter = (record: ClusterRecord): string | undefined => record.senderAt(0, 1).name;
+
+  for (const [situation, lines, name] of [
+    ['is unbroken until after the gap', [`30 b ${backup}`], 'bob'],
+    ['has not logged since the gap', [`15 b ${backup}`], undefined],
+    ['lacks the same period', ['10 b 1.1 -', `30 b ${backup}`], undefined],
+    ['has a gap only later', [`30 b ${backup}`, '40 b 1.1 -', `50 b ${backup}`], 'bob'],
+    ['recorded a login during the gap', ['10 b 2.1 LOGIN eve', `30 b ${backup}`], undefined],
+    [
+      'recorded a login just after the gap',
+      [`20.1 b ${backup}`, '20.2 b 2.1 LOGIN eve', `30 b ${backup}`],
+      undefined,
+    ],
+    ['began its log during the gap', [`15 c ${backup}`, `30 c ${backup}`], undefined],
+  ] as const) {
+    it(`${name ? 'keeps' : 'withholds'} the name if it ${situation}`, () => {
+      assert.equal(exporter(new ClusterRecord(logsWith(...lines))), name);
+    });
+  }
+
+  it('clears only the gaps that it spans', () => {
+    const later = ['40 a 1.1 -', '40 b 1.1 -', `50 a 1.1 ${exportKey}`, `60 b ${backup}`];
+    const last = ['70 a 1.1 -', `80 a 1.1 ${exportKey}`, `90 b ${backup}`];
+    const record = new ClusterRecord(logsWith(`30 b ${backup}`, ...later, ...last));
+    assert.deepEqual(
+      [1, 2, 3].map((row) => record.senderAt(0, row).name),
+      ['bob', undefined, undefined],
+    );
+  });
+
+  it('changes the senders of a growing log once it has logged', () => {
+    const before = new ClusterRecord(logsWith());
+    const { senderVersion, hsms } = before;
+    assert.equal(exporter(before), undefined);
+    const record = atOnce(ClusterRecord.buildInSteps(logsWith(`30 b ${backup}`), before));
+    assert.equal(record.hsms, hsms, 'the replay goes on');
+    assert.equal(exporter(record), 'bob');
+    assert.notEqual(record.senderVersion, senderVersion);
+  });
+});
+
+describe('the sender of a deletion that another HSM recorded too', () => {
+  const deleter = (opcode: string): string | undefined =>
+    scriptedRecord('0 a 1.1 LOGIN bob', `10 a 1.1 ${opcode} 7`, `11 b 2.1 ${opcode} 7`).senderAt(
+      1,
+      0,
+    ).name;
+
+  it('is taken from there for a persistent key', () => {
+    assert.equal(deleter('TOMBSTONE_OBJECT'), 'bob');
+  });
+
+  it('is not taken from there for a session key, since each HSM may have its own', () => {
+    assert.equal(deleter('DESTROY_OBJECT'), undefined);
   });
 });
