@@ -58,7 +58,10 @@ export class EventGrid {
   private readonly head: TableHead;
   private readonly menu: RowMenu;
   private readonly scroller = new Scroller(lineHeight);
-  private readonly bar = new ScrollBar(this.scroller, () => this.onScroll());
+  private readonly bar = new ScrollBar(this.scroller, () => {
+    this.isRevealed = false;
+    this.onScroll();
+  });
   private readonly store: LineStore<TableLine>;
   private readonly drawn: DrawnRows<ScreenLine>;
   private content: TableContent | undefined;
@@ -70,6 +73,8 @@ export class EventGrid {
   private isAllSelected = false;
   /** The version of the table in which the user last selected. */
   private selectedIn: number | undefined;
+  /** Whether a link chose the selected row. It stays in sight as rows arrive, until the user scrolls or selects. */
+  private isRevealed = false;
   /** From the press of the right button until the menu opens. */
   private rightClicked: RowTarget | undefined;
   /** The old rows stay until the first lines of a new version arrive. */
@@ -123,6 +128,8 @@ export class EventGrid {
     const { version, lines, top } = content;
     const isNewVersion = version !== this.store.version;
     this.isAllSelected &&= content.search === this.content?.search;
+    this.isRevealed &&=
+      content.search === this.content?.search && content.order === this.content.order;
     this.content = content;
     this.grid.setAttribute('aria-rowcount', String(this.hasEnd ? lines + 1 : -1));
     this.head.show(content);
@@ -146,6 +153,11 @@ export class EventGrid {
     this.isStale = lines > 0;
     this.moveSelection(version, content);
     this.scroller.moveTo(top === 0 ? 0 : top * lineHeight + partialLine);
+    // Live shows the newest rows instead.
+    if (this.isRevealed && content.live !== 'on' && this.active !== undefined) {
+      this.scrollToLine(this.active);
+      this.onScroll();
+    }
   }
 
   /** Takes the selection from the extension, unless the user has made a later one. */
@@ -161,14 +173,20 @@ export class EventGrid {
     this.draw();
   }
 
-  /** Selects a line. If it is off screen, scrolls it to a third of the way down. */
+  /** Selects a line and scrolls to it. */
   reveal(version: number, line: number): void {
     if (version !== this.store.version) return;
+    this.scrollToLine(line);
+    this.select(line);
+    this.isRevealed = true;
+  }
+
+  /** If a line is off screen, scrolls it to a third of the way down. */
+  private scrollToLine(line: number): void {
     const { first, end } = this.scroller.visible;
     if (line <= first || line >= end - 1) {
       this.scroller.moveTo((line - this.scroller.pageLines / 3) * lineHeight);
     }
-    this.select(line);
   }
 
   focus(): void {
@@ -180,6 +198,7 @@ export class EventGrid {
   }
 
   toTop(): void {
+    this.isRevealed = false;
     this.scroller.moveTo(0);
     this.onScroll();
   }
@@ -281,7 +300,7 @@ export class EventGrid {
   private selectRow(row: VersionedLine, isRange = false): void {
     const { version, line, content } = row;
     this.selectedIn = version;
-    this.isAllSelected = false;
+    this.isAllSelected = this.isRevealed = false;
     this.active = line;
     if (!isRange) this.anchor = line;
     // Keep the line clear of the sticky day heading.
