@@ -7,7 +7,7 @@ import { formatTerm } from './searchTerms';
 import { outcomeValues } from './searchText';
 import { hasWildcard, quoteSearchValue, type TypedValue, type TermToken } from './searchTokens';
 import type { KnownValue } from './suggestions';
-import { outcomeNamed } from './valueMatching';
+import { outcomeNamed, parsePastedNumber } from './valueMatching';
 
 export interface Correction {
   /** Replaces the value. */
@@ -142,7 +142,12 @@ export function findNearValues(typed: string, values: readonly KnownValue[]): re
   if (typed.length > maxValueLength) return [];
   const lower = typed.toLowerCase();
   const withoutDigits = (text: string): string => text.toLowerCase().replace(/\d/g, '');
+  const number = parsePastedNumber(lower);
+  // Neighbouring numbers are different keys, sessions or users.
+  const isOtherNumber = ({ value }: KnownValue): boolean =>
+    number !== undefined && (parsePastedNumber(value) ?? number) !== number;
   return values
+    .filter((known) => !isOtherNumber(known))
     .map((known) => ({ known, typos: countTypos(lower, known) }))
     .filter(
       ({ typos }) =>
