@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { UnreadTimes } from '../../cluster/unreadTimes';
 import type { Steps } from '../../log/collections/slices';
 import type { Search } from '../../log/search/search';
 import {
@@ -7,6 +8,9 @@ import {
   type Diagnosis,
   type Matches,
 } from '../../log/search/searchDiagnosis';
+import { applyEdits } from '../../log/search/searchEdits';
+import { listSearchParts } from '../../log/search/searchProposals';
+import { formatTerm } from '../../log/search/searchTerms';
 import type { KnownValue } from '../../log/search/suggestions';
 import { printable } from '../../log/text/printable';
 import { withLabels } from '../logSet/labelSearch';
@@ -14,6 +18,7 @@ import { unreadTimesOfSearch, type ExplorerFacts } from './explorerFacts';
 import { resolveIncidentTerms } from './incidentSearch';
 import { countMatches } from './matchCounts';
 import { searchAction } from './overview/emptyState';
+import { hasFilterPattern } from './unreadQuery';
 import type { RichText } from './viewModel';
 
 /** Says why a search may not find what was meant in the explorer's logs. It keeps the latest answer. */
@@ -49,7 +54,7 @@ export class ExplorerDiagnosis {
   }
 }
 
-function diagnose(
+function* diagnose(
   search: Search,
   found: number,
   facts: ExplorerFacts,
@@ -61,11 +66,37 @@ function diagnose(
     const matches = yield* countMatches(resolved, facts);
     return { count: matches.events + matches.clientLines };
   }
-  return diagnoseSearch(search, found, count, values, {
+  const unread = unreadTimesOfSearch(facts, search);
+  const diagnosis = yield* diagnoseSearch(search, found, count, values, {
     isScript: false,
-    tested: unreadTimesOfSearch(facts, search).length > 0 ? 'fetched' : 'all',
+    tested: unread.length > 0 ? 'fetched' : 'all',
     content: clients.rows.length === 0 ? 'events' : events.length > 0 ? 'both' : 'client lines',
   });
+  const isUnread = new UnreadTimes(unread).overlaps(search.time.from, search.time.to - 1);
+  if (!isUnread || events.length === 0 || diagnosis.offer?.isSlip === true) return diagnosis;
+  const text = proposeKeyTerms(search, found, values);
+  if (text === undefined) return diagnosis;
+  const hint = l10n.t('CloudWatch can search the time that was not read for a key.');
+  return {
+    sentences: [...diagnosis.sentences, hint],
+    offer: { text, isSlip: false, count: undefined },
+  };
+}
+
+/** The search with `key:` before each number that may be a key's handle; undefined if CloudWatch needs no such help. */
+function proposeKeyTerms(
+  search: Search,
+  found: number,
+  values: () => readonly KnownValue[],
+): string | undefined {
+  if (hasFilterPattern(search)) return undefined;
+  // Beside results, a number is more likely a response code, unless a key has it.
+  const mayBeKey = (number: string): boolean =>
+    found === 0 || values().some(({ field, value }) => field === 'key' && value === number);
+  const edits = listSearchParts(search.text)
+    .filter(({ typed, node }) => /^[1-9]\d*$/.test(typed) && !node.isNot && mayBeKey(typed))
+    .map(({ from, to, typed }) => ({ from, to, text: formatTerm('key', typed) }));
+  return edits.length === 0 ? undefined : applyEdits(search.text, edits);
 }
 
 /** The diagnosis with its offer as a link; undefined if there is nothing to say. */

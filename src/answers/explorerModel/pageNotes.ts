@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import type { PageAction, PageNote } from './viewModel';
 
 /** Ids of actions that both the page and commands ask for. */
@@ -11,6 +12,10 @@ export const ReadAction = {
   search: 'searchUnread',
   live: 'live',
 } as const;
+
+export function readRestAction(): PageAction {
+  return { id: ReadAction.rest, label: l10n.t('Read the rest') };
+}
 
 export function warningNote(text: string, action?: PageAction): PageNote {
   return { content: [{ text }], isWarning: true, ...(action && { action }) };

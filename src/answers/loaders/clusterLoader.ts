@@ -10,12 +10,14 @@ import { allTime, toUsecsRange, toMsRange, subtractRanges } from '../../sources/
 import { type MsRange, minuteMs, secondMs } from '../../log/time/units';
 import { parseGapsAction } from '../explorerModel/missingEvents';
 import { ReadAction, warningNote } from '../explorerModel/pageNotes';
+import { parseReadBeforeAction } from '../explorerModel/unreadLogins';
 import type { PageNote } from '../explorerModel/viewModel';
 import { withListings } from '../input/namedLog';
 import {
   cachedUntilNote,
   cacheNotes,
   otherStreamNotes,
+  readRestNotes,
   tailNotes,
   type TailStatus,
   unreadNotes,
@@ -27,11 +29,14 @@ import {
   charactersRead,
   selectStreams,
   defaultAllowance,
+  type LookBack,
   nextPart,
   nextPartWithin,
+  planLookBack,
   type ReadingState,
   TimeSlicer,
 } from './readingPlan';
+import { StreamFull } from './streamIndexes';
 import { UnreadSearches } from './unreadSearches';
 
 /** A search fetches new events if the last read is older than this. */
@@ -89,8 +94,12 @@ export class ClusterLoader implements LogLoader {
   private refresh: RefreshState = 'due';
   /** Where to look for late events. Only Reload looks everywhere, because opening a cached cluster must be quick. */
   private lateEvents: 'recent' | 'everywhere' = 'recent';
-  /** How much to read. It is not remembered, so the cluster opens as quickly the next time. */
-  private extent: 'allowance' | 'everything' = 'allowance';
+  /**
+   * How much to read. It is not remembered, so the cluster opens as quickly the next time. Once a stream is `full`, reading
+   * on would fail each time, before CloudWatch is searched.
+   */
+  private extent: 'allowance' | 'everything' | 'full' = 'allowance';
+  private lookBack: LookBack | undefined;
   private phase: ReadPhase = { name: 'idle' };
   private tailStatus: TailStatus | undefined;
 
@@ -128,6 +137,11 @@ export class ClusterLoader implements LogLoader {
   }
 
   request(action: string, search: Search): void {
+    const eventMs = parseReadBeforeAction(action);
+    if (eventMs !== undefined) {
+      this.lookBack = planLookBack(this.state, eventMs);
+      return;
+    }
     this.gaps.push(...parseGapsAction(action));
     if (action === ReadAction.reload) {
       this.refresh = 'due';
@@ -139,6 +153,7 @@ export class ClusterLoader implements LogLoader {
         charactersRead({ ...this.state, streams }, toMsRange(search.time)),
       );
       this.allowance = Math.max(this.allowance, 2 * Math.max(...read));
+      if (this.extent === 'full') this.extent = 'allowance';
     }
     this.host.memory.update({ allowance: this.allowance, asked: this.searches.asked });
   }
@@ -180,6 +195,7 @@ export class ClusterLoader implements LogLoader {
       if (isRefreshing) await streams.compareCache(context);
       this.endRefresh();
     } catch (error) {
+      if (error instanceof StreamFull) [this.extent, this.lookBack] = ['full', undefined];
       if (!signal.aborted && this.readAt === undefined) await this.readCached(search);
       throw error;
     } finally {
@@ -208,9 +224,12 @@ export class ClusterLoader implements LogLoader {
 
   private get state(): ReadingState {
     const { all, logs } = this.streams;
+    const { allowance, extent, lookBack } = this;
+    const full = Math.min(allowance, defaultAllowance);
     return {
       streams: all,
-      allowance: this.extent === 'everything' ? Infinity : this.allowance,
+      allowance: { allowance, everything: Infinity, full }[extent],
+      lookBack,
       charactersIn: ({ streams, range }) =>
         streams.reduce((sum, { name }) => sum + logs.charactersIn(name, range), 0),
     };
@@ -249,7 +268,11 @@ export class ClusterLoader implements LogLoader {
     const time = toMsRange(search.time);
     const unread = this.unread(time, search);
     if (unread.length === 0) return otherStreamNotes(this.unread(time));
-    return unreadNotes(unread, this.searches.stateOf(search));
+    const searched = this.searches.stateOf(search);
+    // Without a filter pattern a search downloads more than reading does, and leaves the time unread.
+    const isReadingBetter =
+      searched === 'not yet' && !this.searches.needs(search) && this.extent !== 'full';
+    return isReadingBetter ? readRestNotes(unread) : unreadNotes(unread, searched, search);
   }
 
   private async preview(search: Search, onRead: LoadListener, signal: AbortSignal): Promise<void> {
@@ -296,6 +319,7 @@ export class ClusterLoader implements LogLoader {
         );
       }
     }
+    this.lookBack = undefined;
   }
 
   /** Reports, once, that the searched streams are fully read, so that an export can begin. */

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
-import { plainNote, ReadAction, warningNote } from '../explorerModel/pageNotes';
+import { plainNote, ReadAction, readRestAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageAction, PageNote } from '../explorerModel/viewModel';
+import { type Search, usesField } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
 import { formatUtc } from '../../log/time/moments';
 import { maxSearchResults } from '../../sources/search/logSearch';
@@ -77,8 +78,13 @@ export type UnreadSearchState = 'no terms' | 'not yet' | 'capped' | 'all';
 export function unreadNotes(
   unread: readonly MsRange[],
   searched: UnreadSearchState,
+  search: Search,
 ): readonly PageNote[] {
   const more = readMore();
+  const lacksCommands = usesField(search, 'by', 'user');
+  const onlyNamed = l10n.t(
+    'In that time, only events that name the user are found, not the other commands that they sent.',
+  );
   const notRead = warningNote(unreadSentence(unread), more);
   switch (searched) {
     case 'no terms':
@@ -94,15 +100,21 @@ export function unreadNotes(
             maxSearchResults.toLocaleString('en-US'),
           ),
         ),
+        ...(lacksCommands ? [warningNote(onlyNamed)] : []),
       ];
-    case 'all':
-      return [
-        plainNote(
-          l10n.t('Searched by event text only, not fully read: {0}.', formatRanges(unread)),
-          more,
-        ),
-      ];
+    case 'all': {
+      const text = l10n.t(
+        'Searched by event text only, not fully read: {0}.',
+        formatRanges(unread),
+      );
+      return [lacksCommands ? warningNote(`${text} ${onlyNamed}`, more) : plainNote(text, more)];
+    }
   }
+}
+
+/** Lists the unread ranges of a search that CloudWatch cannot filter. */
+export function readRestNotes(unread: readonly MsRange[]): readonly PageNote[] {
+  return [warningNote(unreadSentence(unread), readRestAction()), plainNote('', readMore())];
 }
 
 /** Notes the unread times of streams that the search does not show. Those only add senders and findings. */

@@ -31,18 +31,23 @@ export interface ReadingState {
   readonly streams: readonly StreamProgress[];
   /** In characters. */
   readonly allowance: number;
+  readonly lookBack?: LookBack | undefined;
   readonly charactersIn: (part: StreamsRange) => number;
 }
 
 /**
  * The next range to read, newest first: the searched streams and times, then the other streams and times, which show
- * who was logged in. Each of these stages has the whole allowance.
+ * who was logged in. Each of these stages has the whole allowance. A look back goes before them all.
  */
 export function nextPart(state: ReadingState, search: Search): StreamsRange | undefined {
   const time = toMsRange(search.time);
   const chosen = { ...state, streams: selectStreams(search, state.streams) };
+  const { lookBack } = state;
   return (
-    nextPartWithin(chosen, time) ?? nextPartWithin(state, time) ?? nextPartWithin(state, allTime)
+    (lookBack && nextPartWithin({ ...state, allowance: lookBack.allowance }, lookBack.range)) ??
+    nextPartWithin(chosen, time) ??
+    nextPartWithin(state, time) ??
+    nextPartWithin(state, allTime)
   );
 }
 
@@ -52,6 +57,20 @@ export function nextPartWithin(state: ReadingState, range: MsRange): StreamsRang
   if (outdated !== undefined) return outdated;
   const unread = newestPart(state.streams, ({ read }) => subtractRanges(range, read));
   return unread && charactersRead(state, range) < state.allowance ? unread : undefined;
+}
+
+/** A request to read all streams backwards from a time, whatever is searched. */
+export interface LookBack {
+  readonly range: MsRange;
+  /** Includes what the range had already, so that reading goes on from where it stopped. */
+  readonly allowance: number;
+}
+
+/** Plans one more allowance of the time before an event. The minute after it has its copies on other HSMs. */
+export function planLookBack(state: ReadingState, eventMs: number): LookBack {
+  const range = { from: 0, to: eventMs + minuteMs };
+  const step = Math.min(state.allowance, defaultAllowance);
+  return { range, allowance: charactersRead(state, range) + step };
 }
 
 /** The streams that a search's `hsm:` terms name. All, if they name none, as for a guessed HSM. */

@@ -23,6 +23,17 @@ import { type LoadedLogs, type LoadedLog, isClientText } from './logLoader';
 /** A stream is one string, and V8's limit on string length is a little above this. */
 const maxCharacters = 400_000_000;
 
+/** A stream has reached the size that the explorer can hold. */
+export class StreamFull extends HumanError {
+  constructor() {
+    super(
+      l10n.t(
+        'The explorer holds 400 MB of a stream at most. Reopen it for another time, or fetch the cluster into files with cloudhsm-logs fetch and explore those.',
+      ),
+    );
+  }
+}
+
 interface Stream {
   events: StoredEvent[];
   text: string;
@@ -42,7 +53,7 @@ export class StreamIndexes {
   /**
    * @param events in order
    * @returns the new events
-   * @throws HumanError if the stream would become too long
+   * @throws StreamFull if the stream would become too long
    */
   add(name: string, events: readonly StoredEvent[]): readonly StoredEvent[] {
     const stream = this.streams.get(name) ?? { events: [], text: '' };
@@ -50,13 +61,7 @@ export class StreamIndexes {
     const [first] = fresh;
     if (first === undefined) return fresh;
     const text = joinMessages(fresh);
-    if (stream.text.length + text.length > maxCharacters) {
-      throw new HumanError(
-        l10n.t(
-          'The explorer holds 400 MB of a stream at most. Reopen it for another time, or fetch the cluster into files with cloudhsm-logs fetch and explore those.',
-        ),
-      );
-    }
+    if (stream.text.length + text.length > maxCharacters) throw new StreamFull();
     this.streams.set(name, stream);
     const later = stream.events.splice(
       stream.events.findLastIndex((event) => compareEvents(event, first) <= 0) + 1,

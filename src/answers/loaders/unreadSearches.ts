@@ -1,10 +1,9 @@
-import { buildFilterPattern } from '../../log/cloudwatchSearch/searchQuery';
 import { usesField, type Search } from '../../log/search/search';
-import { allTimes } from '../../log/search/searchTimes';
 import { mayMatchStream } from '../../log/search/termPredicates';
 import { searchableRange, type SearchProgress, searchLogs } from '../../sources/search/logSearch';
 import { allTime, toMsRange, subtractRanges } from '../../sources/model/timeRange';
 import type { MsRange } from '../../log/time/units';
+import { buildUnreadQuery, hasFilterPattern } from '../explorerModel/unreadQuery';
 import type { UnreadSearchState } from './clusterNotes';
 import type { ClusterAccess, ClusterStreams } from './clusterStreams';
 import { selectStreams } from './readingPlan';
@@ -47,10 +46,9 @@ export class UnreadSearches {
     return this.unsearchedRanges(search).length === 0 ? 'all' : 'not yet';
   }
 
-  /** Whether a search is due. Without a filter pattern CloudWatch returns every event, so the user must ask. */
+  /** Whether a search is due. Without a filter pattern, the user must ask. */
   needs(search: Search): boolean {
-    const isWanted =
-      this.searched.has(formatTerms(search)) || buildFilterPattern({ where: search }) !== '';
+    const isWanted = this.searched.has(formatTerms(search)) || hasFilterPattern(search);
     return isWanted && this.stateOf(search) === 'not yet';
   }
 
@@ -68,7 +66,7 @@ export class UnreadSearches {
       source(),
       {
         cluster,
-        query: { where: { ...search, time: allTimes } },
+        query: buildUnreadQuery(search),
         streams: usesField(search, 'hsm') ? names : undefined,
         range: allTime,
         parts: names.length === 0 ? [] : parts,

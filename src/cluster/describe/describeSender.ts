@@ -29,6 +29,11 @@ export function isServiceOpcode(name: string): boolean {
   return serviceCategories.has(opcodeByName(name)?.category) || name === 'CN_CREATE_APPLIANCE_USER';
 }
 
+/** Whether a command is only sent after a login. A client opens its sessions before it logs in. */
+export function needsLogin(name: string): boolean {
+  return categoryOf(name) !== 'session' && (!isServiceOpcode(name) || name === 'UNKNOWN_OPCODE');
+}
+
 const whyUnknown: Readonly<Record<UnknownSenderReason, string>> = {
   service: 'AWS does this itself, without a login.',
   'no-login': 'The sender is unknown: this log has no current login for the session.',
@@ -62,14 +67,10 @@ export function unknownSenderPhrase(context: HoverContext): Phrase | undefined {
   const sender = senderOf(context);
   if (sender === undefined || sender.name !== undefined) return undefined;
   const name = context.log.table.opcode(context.row) ?? '';
-  // A client opens its sessions before it logs in.
-  if (sender.why === 'no-login' && categoryOf(name) === 'session') return undefined;
-  const isByService =
-    sender.why === 'no-login' && isServiceOpcode(name) && name !== 'UNKNOWN_OPCODE';
-  const lacksLogin = !isByService && (sender.why === 'no-login' || sender.why === 'gap');
-  if (lacksLogin && context.unread?.overlaps(-Infinity, context.log.table.timeUsecs(context.row)))
+  if (context.mayHaveUnreadLogin === true)
     return prose('The sender is unknown: the login may be in the time that was not read.');
-  return prose(whyUnknown[isByService ? 'service' : sender.why]);
+  if (sender.why !== 'no-login' || needsLogin(name)) return prose(whyUnknown[sender.why]);
+  return categoryOf(name) === 'session' ? undefined : prose(whyUnknown.service);
 }
 
 /** Which login a session belongs to. No event records that, even if it names its user. */

@@ -21,6 +21,8 @@ export interface HoverContext extends ViewedEvent {
   readonly cluster: ReplayedLogs | undefined;
   /** For a view that has read only a part of its cluster. */
   readonly unread?: UnreadTimes;
+  /** Whether the event's unknown sender may have logged in during those times. */
+  readonly mayHaveUnreadLogin?: boolean;
   /** Formats Unix µs in the view's time zone. The default is UTC, as in the log. */
   readonly formatTime?: (usecs: number) => string;
   readonly names: ClusterNames | undefined;

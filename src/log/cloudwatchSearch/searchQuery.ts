@@ -29,6 +29,11 @@ export interface SearchQuery {
   readonly pattern?: string;
   /** A search as it was typed. */
   readonly where?: Search;
+  /**
+   * Whether the word `failed` in `where` is sent too. That misses a name which has the word in mixed case, so it is only
+   * for a search that is not taken for complete.
+   */
+  readonly sendsFailedWord?: boolean;
 }
 
 /** The `filter` of a query from a search without relative times; none for an empty one. */
@@ -49,12 +54,13 @@ export const maxFilterPatternLength = 1024;
  * in the 2022 guide, `ERROR` finds `ERRORCODE`. Labels are omitted because spacing and line order
  * vary with the firmware.
  */
-export function buildFilterPattern({ filter, text, pattern, where }: SearchQuery): string {
+export function buildFilterPattern(query: SearchQuery): string {
+  const { filter, text, pattern, where, sendsFailedWord = false } = query;
   if (pattern !== undefined) return pattern;
   const kinds = [
     ...termsOf(filter?.terms),
     text === undefined ? [] : [patternTerm(text)],
-    ...termsOf(where?.terms),
+    ...termsOf(where?.terms, sendsFailedWord),
   ];
   const expressible = kinds.filter(isExpressible);
   const single = expressible.flatMap((terms) => (terms.length === 1 ? terms : [])).join(' ');
@@ -71,7 +77,7 @@ function isExpressible(terms: Alternatives): terms is readonly string[] {
 }
 
 /** The alternatives for each criterion. What is negated gives none, because a term matches too much. */
-function termsOf(terms: readonly Term[] = []): readonly Alternatives[] {
+function termsOf(terms: readonly Term[] = [], sendsFailedWord = false): readonly Alternatives[] {
   const conditions = terms.flatMap(({ isNot, wanted }) => (isNot ? [] : [wanted]));
   const first = <Value>(
     valuesOf: (wanted: TermCondition) => readonly Value[] | false,
@@ -101,18 +107,28 @@ function termsOf(terms: readonly Term[] = []): readonly Alternatives[] {
     ),
   ];
   const outcomes = first((wanted) => wanted.kind === 'is' && wanted.outcomes);
+  const hasFailedWord =
+    sendsFailedWord &&
+    conditions.some((wanted) => wanted.kind === 'word' && wanted.word.toLowerCase() === 'failed');
   return [
     failureTerms(outcomes, opcodes),
     ...printed.map((values) => values.map(patternTerm)),
-    ...conditions.filter(isGroup).flatMap(termsOfGroup),
+    ...conditions.filter(isGroup).flatMap((group) => termsOfGroup(group, sendsFailedWord)),
+    // The word also matches names.
+    hasFailedWord
+      ? [...failureTerms(['failure'], opcodes), '"failed"', '"Failed"', '"FAILED"']
+      : [],
   ];
 }
 
 /** An OR can be sent only if each of its sides can. */
-function termsOfGroup({ kind, terms }: GroupCondition): readonly Alternatives[] {
-  if (kind === 'all') return termsOf(terms);
+function termsOfGroup(
+  { kind, terms }: GroupCondition,
+  sendsFailedWord: boolean,
+): readonly Alternatives[] {
+  if (kind === 'all') return termsOf(terms, sendsFailedWord);
   const sides = terms.map((term) => {
-    const criteria = termsOf([term]).filter(isExpressible);
+    const criteria = termsOf([term], sendsFailedWord).filter(isExpressible);
     // The longest term is likely the rarest.
     const length = (one: readonly string[]): number => one.join('').length / one.length;
     return criteria.sort((one, other) => length(other) - length(one))[0] ?? [undefined];

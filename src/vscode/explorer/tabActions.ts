@@ -3,6 +3,7 @@ import { openRulesAction } from '../../answers/explorerModel/findings/findingNot
 import { showGapAction } from '../../answers/explorerModel/missingEvents';
 import { parseSearchAction } from '../../answers/explorerModel/overview/emptyState';
 import { ReadAction } from '../../answers/explorerModel/pageNotes';
+import { parseReadBeforeAction } from '../../answers/explorerModel/unreadLogins';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { asHumanError } from '../../sources/humanError';
 import { noLogsUri } from '../addresses/noLogsAddress';
@@ -84,6 +85,8 @@ export class TabActions {
     else if (id === 'noLogs' && address.kind === 'cluster')
       await commands.executeCommand('markdown.showPreview', noLogsUri(address));
     else if (id === ReadAction.live) this.tab.request({ live: 'on' });
+    else if (parseReadBeforeAction(id) !== undefined)
+      this.tab.request({ readAction: id, event: table.selectedId });
     else this.tab.request({ search: parseSearchAction(id), readAction: id });
   }
 }

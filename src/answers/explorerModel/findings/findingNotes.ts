@@ -8,7 +8,7 @@ import { whyNoRecord } from '../../questions/audit';
 import type { ExplorerFacts, ExplorerState } from '../explorerFacts';
 import { searchAction } from '../overview/emptyState';
 import type { LocatedIncident } from '../overview/locatedIncidents';
-import { plainNote, ReadAction, warningNote } from '../pageNotes';
+import { plainNote, readRestAction, warningNote } from '../pageNotes';
 import type { PageAction, PageNote } from '../viewModel';
 import type { FindingsViewModel } from './findingsViewModel';
 import { leaveScopeAction } from '../streamScope';
@@ -95,7 +95,7 @@ export function offerRest({
   unread = [],
 }: ExplorerState): PageAction | undefined {
   const canRead = canFetch && !isReading && unread.length > 0;
-  return canRead ? { id: ReadAction.rest, label: l10n.t('Read the rest') } : undefined;
+  return canRead ? readRestAction() : undefined;
 }
 
 /** Points out mistakes in the team's rules. The section on what was not tested has all of them. */

@@ -19,7 +19,7 @@ import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { wrongPasswordCode } from '../../../cluster/record/lockouts';
 import { roleOfUserType } from '../../../cluster/record/clusterState';
-import { logOf, rowOf } from '../../../cluster/record/recordLog';
+import { logOf, rowOf, toEventRef } from '../../../cluster/record/recordLog';
 import {
   certificateOperationByName,
   certificateResponseByName,
@@ -28,7 +28,8 @@ import { termName } from '../../../log/reference/terms';
 import { timeTerms } from '../../../log/search/searchText';
 import { printable, printableLines } from '../../../log/text/printable';
 import type { TimeFormatter } from '../timeFormatter';
-import type { ExplorerFacts } from '../explorerFacts';
+import type { ExplorerFacts, LoadProgress } from '../explorerFacts';
+import { explainUnreadLogin } from '../unreadLogins';
 import type { EventFolds } from './eventFolds';
 import { eventIdAt } from '../columns/eventIds';
 import type { EventKind } from '../columns/eventKinds';
@@ -49,7 +50,7 @@ import { formatHex } from '../../../log/text/exactNumber';
 /** The details of the selected event: what it means, what to do, and how its sender is known. */
 export function buildEventDetails(
   context: TableContext,
-  { record, verdict }: Pick<ExplorerFacts, 'record' | 'verdict'>,
+  { record, verdict, state }: Pick<ExplorerFacts, 'record' | 'verdict' | 'state'>,
   index: number,
 ): EventDetails | undefined {
   const { logs, folds, format, locked, incidentMarks } = context;
@@ -71,7 +72,7 @@ export function buildEventDetails(
     // If the log shows the cause, drop the usual cause and keep only the advice.
     ...(cause.length > 0 ? explanation.slice(-1) : explanation),
   ];
-  const sender = record && explainSender(record, kind, logIndex, row, format);
+  const sender = record && explainSender(record, kind, logIndex, row, format, state);
   const printed = log.eventText(row);
   const redacted = maskEventSecrets(printed);
   const title = rawTitle(folds, index, format);
@@ -147,10 +148,13 @@ function explainSender(
   logIndex: number,
   row: number,
   format: TimeFormatter,
+  progress: LoadProgress,
 ): RichText | undefined {
   if (kind.facts.isCertificate || kind.command === 'login') return undefined;
   const sender = record.senderAt(logIndex, row);
   if (sender.name === undefined) {
+    const unread = explainUnreadLogin(record, toEventRef(logIndex, row), progress);
+    if (unread !== undefined) return unread;
     const why = {
       service: undefined,
       'no-login': undefined, // usually the HSM's own command

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { describeField } from '../../../cluster/describe/describeField';
+import { toEventRef } from '../../../cluster/record/recordLog';
 import { UnreadTimes } from '../../../cluster/unreadTimes';
 import { findFieldAt } from '../../../log/embedded/embeddedFields';
 import { trimRawEvent } from '../../../log/embedded/eventEnd';
@@ -11,6 +12,7 @@ import { eventIdOfRow, findEventById } from '../columns/eventIds';
 import { spanSeveralClusters } from '../exploredLog';
 import type { ExplorerFacts } from '../explorerFacts';
 import { searchAround } from '../surroundings';
+import { mayHaveUnreadLogin } from '../unreadLogins';
 
 /**
  * The hover of a field in an event's raw text. It is made on demand, as it may index all the logs.
@@ -42,7 +44,19 @@ export function describeRawField(
   const cluster = record && !spanSeveralClusters(logs) ? { record, logs } : undefined;
   const formatTime = (usecs: number): string => format.full(usecs, 'minutes');
   const unread = new UnreadTimes(state.unread);
-  const context = { log, row, logNumber, record, cluster, names, locate, formatTime, unread };
+  const context = {
+    log,
+    row,
+    logNumber,
+    record,
+    cluster,
+    names,
+    locate,
+    formatTime,
+    unread,
+    mayHaveUnreadLogin:
+      record !== undefined && mayHaveUnreadLogin(record, toEventRef(logNumber, row), unread),
+  };
   const locale = new Locale(format.nowMs, language, format.zone);
   const event = trimRawEvent(indexed, text);
   const field = event?.fields[fieldNumber];

@@ -187,19 +187,11 @@ describe('the logs of a cluster in the explorer', () => {
     );
   });
 
-  for (const [text, isOffered] of [
-    ['is:failed', false],
-    ['failed', true],
-  ] as const) {
-    it(`are searched for ${text} in the unread time range${isOffered ? ', on request' : ''}`, async () => {
+  for (const text of ['is:failed', 'failed']) {
+    it(`are searched for ${text} in the unread time range`, async () => {
       const logs = createLimitedLoader();
       const search = toSearch(text);
       await read(logs);
-      if (isOffered) {
-        assert.ok(!logs.needsRead(search));
-        assert.match(notesText(logs, search), /Search that time/);
-        logs.request(ReadAction.search, search);
-      }
       const failures = (log: string) => log.match(/HSM Error/g)?.length;
       assert.equal(failures(storedText(await read(logs, search))), failures(joinMessages(stored)));
       assert.match(notesText(logs, search), /^Searched by event text only/);
@@ -211,6 +203,27 @@ describe('the logs of a cluster in the explorer', () => {
       assert.ok(joinMessages(stored).endsWith(newest), 'evidence has no search results in it');
     });
   }
+
+  it('are searched without a filter pattern on request, once a stream is too long to read on @slow', async () => {
+    memory = { allowance: smallAllowance };
+    const source = new OneHsm(stored);
+    const fetcher = await openReader(source);
+    const logs = createLoader(source, { createFetcher: () => Promise.resolve(fetcher) });
+    const search = toSearch('wrong');
+    await read(logs, search);
+    const tooLong = [{ ...stored[0]!, message: 'x'.repeat(400_000_000) }];
+    const result = { events: new Map([[stream.name, tooLong]]), isTooLong: false, unread: [] };
+    fetcher.read = () => Promise.resolve({ ...result, failure: undefined });
+    logs.request(ReadAction.rest, search);
+    await assert.rejects(read(logs, search), /holds 400 MB of a stream at most/);
+    assert.match(notesText(logs, search), /^Not read: .*\[Search that time\]$/);
+
+    logs.request(ReadAction.search, search);
+    const refusals = (log: string) => log.match(/RET_USER_LOGIN_FAILURE/g)?.length;
+    assert.equal(refusals(storedText(await read(logs, search))), refusals(joinMessages(stored)));
+    const nextWindow = await read(createLoader(new OneHsm(stored)), search);
+    assert.equal(refusals(storedText(nextWindow)), refusals(joinMessages(stored)));
+  });
 
   it('are read in shorter steps if one step has too many events', async () => {
     const source = new OneHsm(stored);

@@ -1,0 +1,50 @@
+import * as l10n from '@vscode/l10n';
+import { needsLogin } from '../../cluster/describe/describeSender';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import { type EventRef, logOf, rowOf } from '../../cluster/record/recordLog';
+import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
+import { UnreadTimes } from '../../cluster/unreadTimes';
+import { usecsToMs } from '../../log/time/units';
+import type { LoadProgress } from './explorerFacts';
+import type { RichText } from './viewModel';
+
+/** Whether a command's sender is unknown, and its HSM has unread events since the connection's last login. */
+export function mayHaveUnreadLogin(
+  record: ClusterRecord,
+  event: EventRef,
+  unread: UnreadTimes,
+): boolean {
+  const [log, row, sender] = [record.logs[logOf(event)], rowOf(event), record.senderOf(event)];
+  const lacksLogin = sender.name === undefined && ['no-login', 'gap'].includes(sender.why);
+  if (log === undefined || !lacksLogin || !needsLogin(log.table.opcode(row) ?? '')) return false;
+  const [hsm, rebootCounter] = [hsmOfRow(log, row), log.table.rebootCounter(row)];
+  const lastLoginUsecs = record.lastLoginOf(event)?.knownUsecs ?? -Infinity;
+  const timeUsecs = record.usecsOf(event);
+  return record.gaps.some(
+    (gap) =>
+      gap.hsm === hsm &&
+      gap.rebootCounter === rebootCounter &&
+      gap.to > lastLoginUsecs &&
+      gap.to <= timeUsecs &&
+      unread.overlaps(gap.from, gap.to),
+  );
+}
+
+/** Says that an unknown sender may have logged in during unread time, and offers to read it; undefined if that would not help. */
+export function explainUnreadLogin(
+  record: ClusterRecord,
+  event: EventRef,
+  { unread, isReading }: LoadProgress,
+): RichText | undefined {
+  if (!mayHaveUnreadLogin(record, event, new UnreadTimes(unread))) return undefined;
+  const text = l10n.t('Unknown: the login may be in the time that was not read.');
+  const action = `readBefore ${Math.ceil(usecsToMs(record.usecsOf(event)))}`;
+  const link = { text: l10n.t('Read the time before this event'), action };
+  return isReading ? [{ text }] : [{ text: `${text} ` }, link];
+}
+
+/** The time of the event in the id of **Read the time before this event**, Unix ms; undefined for other actions. */
+export function parseReadBeforeAction(id: string): number | undefined {
+  const [, timeMs] = /^readBefore (\d+)$/.exec(id) ?? [];
+  return timeMs === undefined ? undefined : Number(timeMs);
+}

@@ -1,0 +1,68 @@
+import * as assert from 'node:assert/strict';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { forgottenDeletion } from '../../fixtures/cluster/forgottenDeletion';
+import { themeSetting } from '../../host/themeSetting';
+import { assertAccessible } from '../accessibility';
+import { ExplorerPage } from '../explorerPage';
+import { takePicture } from '../pictures';
+import { useWindow } from '../useWindow';
+import { changeSettings } from '../userSettings';
+
+const cluster = 'cluster-abcdefghij3';
+/** Makes a day about 7 MB, so that the first fetch ends well after the key's deletion. */
+const padding = 17_000;
+
+describe('a cluster of which the explorer has read only the last days', () => {
+  let endpoint: Endpoint;
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    for (const [hsm, events] of forgottenDeletion(padding))
+      endpoint.store.seed(`/aws/cloudhsm/${cluster}`, hsm, events);
+  });
+  afterEach(() => endpoint.stop());
+
+  const settings = () => ({
+    'cloudhsm.showSample': false,
+    'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
+  });
+  const window = useWindow(() => ({ size: { width: 1100, height: 640 }, settings: settings() }));
+  const explorer = new ExplorerPage(window);
+
+  async function findKey(): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('prod');
+    await explorer.open(cluster);
+    await explorer.waitForCoverage('Not read: before');
+    await explorer.find('key:262200');
+    await explorer.waitForCoverage('Searched by event text only');
+  }
+
+  it('finds who deleted a key with the link in the details', async () => {
+    await findKey();
+    await explorer.row('Deleted key').click({ position: { x: 60, y: 8 } });
+    const link = explorer.page.getByRole('button', { name: 'Read the time before this event' });
+    for (const theme of ['Light Modern', 'Dark High Contrast', 'Dark Modern'] as const) {
+      const colours = { 'workbench.colorTheme': themeSetting(theme) };
+      await changeSettings(window(), { ...settings(), ...colours });
+      await link.waitFor();
+      await assertAccessible(explorer.page);
+      await takePicture(window(), `unread-login-${theme.replaceAll(' ', '-')}`);
+    }
+    await link.click();
+    await explorer.waitForSelection(/cleanup_job.*Deleted key/);
+    await explorer.page.locator('.details', { hasText: 'cleanup_job, inferred' }).waitFor();
+    assert.equal(await explorer.search.inputValue(), 'key:262200');
+    await takePicture(window(), 'unread-login-found');
+  });
+
+  it('keeps an event in sight while the events around it arrive', async () => {
+    await findKey();
+    await explorer.row('Exported key').click({ button: 'right', position: { x: 60, y: 8 } });
+    await window()
+      .page.getByRole('menuitem', { name: /Surrounding/ })
+      .click({ delay: 300 });
+    await explorer.waitForSelection(/backup_job.*Exported key/);
+    await explorer.row('crowd_0').waitFor();
+    await takePicture(window(), 'unread-surroundings');
+  });
+});
