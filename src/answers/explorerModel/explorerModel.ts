@@ -284,9 +284,10 @@ export class ExplorerModel {
     if (set === undefined || set.refusal !== undefined) return undefined;
     const cachedUntilMs = set.logs[0]?.cachedUntilMs;
     const unreadFromUsecs = cachedUntilMs && msToUsecs(cachedUntilMs);
-    const isPart = unreadFromUsecs === undefined && (this.facts.state.unread ?? []).length > 0;
+    const { unread = [] } = this.facts.state;
+    const isPart = unreadFromUsecs === undefined && unread.length > 0;
     const isCurrent = findLogsEnd(this.facts) === 'now';
-    return yield* auditLogs(set, rules, { isPart, unreadFromUsecs, isCurrent, safety });
+    return yield* auditLogs(set, rules, { isPart, unread, unreadFromUsecs, isCurrent, safety });
   }
 
   /** Applies new facts, clears the caches and repeats the search. */

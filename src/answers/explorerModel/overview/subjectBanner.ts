@@ -7,6 +7,7 @@ import type { Verdict } from '../../../cluster/findings/verdict';
 import { findUserLoss } from '../../../cluster/record/lostUsers';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { summariseLifetimes, type LifetimeSummary } from '../../../cluster/record/subjectHistory';
+import { UnreadTimes } from '../../../cluster/unreadTimes';
 import { termName } from '../../../log/reference/terms';
 import { toExactNumber, type ExactNumber } from '../../../log/text/exactNumber';
 import { printable } from '../../../log/text/printable';
@@ -53,7 +54,8 @@ const maxNamed = 2;
 export function buildSubjectBanner(
   subject: SearchSubject,
   record: ClusterRecord,
-  facts: Pick<ExplorerFacts, 'events' | 'format' | 'names' | 'verdict'>,
+  facts: Pick<ExplorerFacts, 'events' | 'format' | 'names' | 'verdict'> &
+    Partial<Pick<ExplorerFacts, 'state'>>,
 ): Banner | undefined {
   const { events, format, verdict } = facts;
   const keys = keysWithHandle(facts, subject.key ?? 0, subject.only).slice(-1);
@@ -64,8 +66,16 @@ export function buildSubjectBanner(
       ? []
       : findExportTimes(subject.key, history, events, subject.only?.to);
   const { type, owner } = (keys[0] && facts.names?.keyOf(keys[0])) ?? {};
+  const user = record.users.findLast(
+    (one) => subject.user !== undefined && isSameUser(one.name, subject.user),
+  );
+  const unread = new UnreadTimes(facts.state?.unread);
+  const mayBeUnread = unread.overlaps(
+    -Infinity,
+    (user ?? keys[0])?.marks[0]?.timeUsecs ?? Infinity,
+  );
   const sentences: RichText[] = [
-    [...describeType(type, owner), ...describeCreation(history, format)],
+    [...describeType(type, owner), ...describeCreation(history, mayBeUnread, format)],
   ];
   const isWhole = showsAllHsms(subject, history, verdict);
   if (exports.length > 0) {
@@ -77,13 +87,15 @@ export function buildSubjectBanner(
     sentences.push([{ text }]);
   }
   if (history.deleted !== null) sentences.push(describeDeletion(history, format));
-  const user = record.users.findLast(
-    (one) => subject.user !== undefined && isSameUser(one.name, subject.user),
-  );
   const loss = user && findUserLoss(record, user, record.lastUsecs);
   if (loss !== undefined)
     sentences.push([
-      { text: l10n.t('unknown on every HSM since {0}', format.date(loss.timeUsecs)) },
+      {
+        text: l10n.t(
+          'unknown on every HSM since {0}',
+          unread.atLeast(format.date(loss.timeUsecs), -Infinity, loss.timeUsecs),
+        ),
+      },
     ]);
   const name: RichTextPart = {
     text:
@@ -156,9 +168,11 @@ function describeType(type: string | undefined, owner: string | undefined): Rich
 
 function describeCreation(
   { made, madeBy, hasAppeared, role, origin }: LifetimeSummary,
+  mayBeUnread: boolean,
   format: TimeFormatter,
 ): RichText {
   const kind: RichText = role === null ? [] : [{ text: `${termName(role)}, ` }];
+  if (made === null && mayBeUnread) return [...kind, { text: l10n.t('creation not read') }];
   if (made === null) {
     const text = hasAppeared ? l10n.t('creation not in this log') : l10n.t('older than this log');
     return [...kind, { text }];

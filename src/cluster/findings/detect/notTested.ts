@@ -1,6 +1,7 @@
 /** Says where the log cannot decide a rule, so that "nothing found" is never claimed for it. */
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/collections/slices';
+import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import type { AuditContext } from '../activity/auditContext';
@@ -52,6 +53,7 @@ function explainColumn(
 ): string | undefined {
   const { record, endUsecs } = facts;
   const condition = where[column];
+  const logName = capitalised(facts.unread.logName);
   const isRange = typeof condition === 'object' && !isList(condition);
   const least = isRange ? parseAmount(condition.atLeast ?? 0) : 0;
   switch (column) {
@@ -82,9 +84,13 @@ function explainColumn(
     case 'quorumAge':
       return facts.firstQuorumUsecs <= endUsecs
         ? undefined
-        : l10n.t('The log does not show that a quorum was set.');
-    case 'hsmAge':
-      return lengthReason(least, endUsecs - facts.firstUsecs);
+        : l10n.t('{0} does not show that a quorum was set.', logName);
+    case 'hsmAge': {
+      const reason = lengthReason(least, endUsecs - facts.firstUsecs);
+      return (
+        reason && (facts.unread.isEmpty ? reason : (explainLack(facts, 'whole log') ?? reason))
+      );
+    }
     default:
       return undefined;
   }
@@ -132,9 +138,14 @@ export function listVerdictNotes(context: AuditContext): {
   const unnamed = context.history.activities
     .filter(({ isUnnamed }) => isUnnamed)
     .reduce((sum, one) => sum + one.countBetween(facts.fromUsecs, Infinity), 0);
-  if (unnamed === 1) note('The log does not show who sent 1 command on a key or user.');
+  const logName = capitalised(facts.unread.logName);
+  if (unnamed === 1) note('{0} does not show who sent 1 command on a key or user.', logName);
   if (unnamed > 1)
-    note('The log does not show who sent {0} commands on keys and users.', formatInteger(unnamed));
+    note(
+      '{0} does not show who sent {1} commands on keys and users.',
+      logName,
+      formatInteger(unnamed),
+    );
   if (context.isTooShort && !facts.isPart) {
     note(
       'The log covers {1}. Learning what is routine needs {0}, so no work on persistent keys counts as routine.',
