@@ -1,11 +1,20 @@
 import * as vscode from 'vscode';
 
 /**
+ * Whether a file was chosen with **Show Local** in a browser. The browser allows access
+ * to nothing beside it, and its save dialog has already created the file.
+ */
+export function isChosenInBrowser(uri: vscode.Uri): boolean {
+  return uri.scheme === 'vscode-local' && vscode.env.uiKind === vscode.UIKind.Web;
+}
+
+/**
  * Writes a file atomically, through a temporary name. Overwrites, since the save dialog has already
- * confirmed that.
+ * confirmed that. A browser allows no temporary name, but itself replaces the content in one step.
  */
 export async function writeFileAtomically(uri: vscode.Uri, bytes: Uint8Array): Promise<void> {
-  await writeAtomically(uri, async (unfinished) =>
+  if (isChosenInBrowser(uri)) return vscode.workspace.fs.writeFile(uri, bytes);
+  return writeAtomically(uri, async (unfinished) =>
     vscode.workspace.fs.writeFile(unfinished, bytes),
   );
 }

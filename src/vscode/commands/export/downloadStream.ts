@@ -5,6 +5,7 @@ import { formatFetchProgress } from '../../../sources/fetch/fetchMessages';
 import { downloadToFile } from '../../../sources/fetch/streamDownload';
 import { HumanError } from '../../../sources/humanError';
 import { baseName } from '../../addresses/tabName';
+import { isChosenInBrowser } from '../../files/atomicFiles';
 import { connectionNodeOf, type StreamNode } from '../../tree/nodes';
 import { withCancellableProgress } from '../../ui/progress';
 import type { CommandFactory } from '../context';
@@ -26,13 +27,16 @@ export const downloadStream: CommandFactory = (context) => async (chosen?: Strea
     name,
   );
   if (target === undefined) return;
-  if (target.scheme !== 'file')
-    throw new HumanError(
-      vscode.l10n.t(
-        'A stream can be downloaded only to a disk of the computer that runs this extension. Choose another folder.',
-      ),
-      'retry',
+  if (target.scheme !== 'file') {
+    const refusal = vscode.l10n.t(
+      'A stream can be downloaded only to a disk of the computer that runs this extension. Choose another folder.',
     );
+    const leftover = vscode.l10n.t(
+      'Your browser may have left an empty file, {0}.',
+      baseName(target),
+    );
+    throw new HumanError(isChosenInBrowser(target) ? `${refusal} ${leftover}` : refusal, 'retry');
+  }
   const count = await withCancellableProgress(
     vscode.l10n.t('Downloading {0}', stream.name),
     async (signal, progress) => {

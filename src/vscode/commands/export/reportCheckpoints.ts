@@ -4,11 +4,13 @@ import { readCheckpoint } from '../../../answers/questions/references';
 import { type Renewal, renewCheckpoint } from '../../../answers/questions/renewal';
 import type { Checkpoint } from '../../../cluster/checkpoints/checkpoint';
 import { formatCheckpoint } from '../../../cluster/checkpoints/checkpointFile';
+import { baseName } from '../../addresses/tabName';
 import { findUnusedFile, writeFileAtomically } from '../../files/atomicFiles';
 import type { CommandContext } from '../context';
 import { findCheckpointFile, rememberReference } from '../record/referencePick';
 import { compareStored } from '../record/storedComparison';
 import type { LogOrigins } from '../record/logOrigins';
+import { askForTarget, offerToOpen, proposeFolder } from './exportTarget';
 
 /**
  * @param reference a checkpoint or an evidence folder
@@ -36,8 +38,43 @@ export async function writeCheckpoint(
   checkpoint: Checkpoint,
   report: vscode.Uri,
 ): Promise<vscode.Uri> {
-  const stem = report.path.replace(/(?:-report(?:-\d+)?)?\.html?$/i, '');
-  const file = await findUnusedFile(report.with({ path: `${stem}-checkpoint.json` }));
+  const file = await findUnusedFile(checkpointUriOf(report));
   await writeFileAtomically(file, new TextEncoder().encode(formatCheckpoint(checkpoint)));
   return file;
+}
+
+/**
+ * Offers a save dialog for the checkpoint of a report beside which nothing can be written.
+ * @returns undefined if it was not saved
+ */
+export async function offerToSaveCheckpoint(
+  checkpoint: Checkpoint,
+  report: vscode.Uri,
+): Promise<vscode.Uri | undefined> {
+  const chosen = await vscode.window.showWarningMessage(
+    vscode.l10n.t(
+      'The report’s checkpoint is not saved yet: your browser allows only the file that you chose. The next report needs it to verify the log.',
+    ),
+    vscode.l10n.t('Save Checkpoint…'),
+  );
+  if (chosen === undefined) return undefined;
+  const name = baseName(checkpointUriOf(report));
+  const file = await askForTarget(
+    vscode.l10n.t('Save the checkpoint'),
+    proposeFolder(undefined),
+    name,
+  );
+  if (file === undefined) return offerToSaveCheckpoint(checkpoint, report);
+  await writeFileAtomically(file, new TextEncoder().encode(formatCheckpoint(checkpoint)));
+  void offerToOpen(file, formatKeepAdvice(file));
+  return file;
+}
+
+export function formatKeepAdvice(checkpoint: vscode.Uri): string {
+  return vscode.l10n.t('Keep {0} where log admins cannot edit it.', baseName(checkpoint));
+}
+
+function checkpointUriOf(report: vscode.Uri): vscode.Uri {
+  const stem = report.path.replace(/(?:-report(?:-\d+)?)?\.html?$/i, '');
+  return report.with({ path: `${stem}-checkpoint.json` });
 }

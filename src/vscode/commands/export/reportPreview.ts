@@ -10,16 +10,18 @@ import { plainLabel } from '../../ui/plainLabel';
 import { showVerificationResult } from '../record/verify';
 import { pickItem } from '../../ui/prompts';
 import { executeCommand } from '../../platform/commandIds';
+import { formatKeepAdvice } from './reportCheckpoints';
 
 /**
  * Says where a report and its checkpoint were saved, and offers to show the report rendered.
  * The message repeats the verification result from the report's first page.
+ * @param checkpoint `unsaved` if another message offers to save it
  */
 export async function offerReport(
   target: vscode.Uri,
   html: Uint8Array,
   test: CheckpointTest | undefined,
-  checkpoint: vscode.Uri | undefined,
+  checkpoint: vscode.Uri | 'unsaved' | undefined,
   { incidents, facts }: Verdict,
 ): Promise<void> {
   const open = vscode.l10n.t('Open');
@@ -33,12 +35,14 @@ export async function offerReport(
   const sentences = [
     ...(test === undefined ? [] : [lead.replace(/:$/, '.')]),
     vscode.l10n.t('The report is in {0}.', baseName(target)),
-    checkpoint === undefined
-      ? vscode.l10n.t(
-          'There is no new checkpoint: that needs the complete, original text of the logs.',
-        )
-      : vscode.l10n.t('Keep {0} where log admins cannot edit it.', baseName(checkpoint)),
   ];
+  if (checkpoint === undefined)
+    sentences.push(
+      vscode.l10n.t(
+        'There is no new checkpoint: that needs the complete, original text of the logs.',
+      ),
+    );
+  else if (checkpoint !== 'unsaved') sentences.push(formatKeepAdvice(checkpoint));
   const unreviewed = incidents.filter(({ review }) => review === undefined);
   const mark = vscode.l10n.t('Review Incidents…');
   const buttons = [

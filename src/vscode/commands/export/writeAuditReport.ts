@@ -7,7 +7,7 @@ import { allTimes } from '../../../log/search/searchTimes';
 import { hostSlicing, inSlices, type StepRunner } from '../../../log/collections/slices';
 import { msToUsecs } from '../../../log/time/units';
 import { clusterUri } from '../../addresses/explorerAddress';
-import { isStoredFile, writeFileAtomically } from '../../files/atomicFiles';
+import { isChosenInBrowser, isStoredFile, writeFileAtomically } from '../../files/atomicFiles';
 import type { CommandFactory, CommandContext } from '../context';
 import { withCancellableProgress } from '../../ui/progress';
 import { askForReference, rememberReference } from '../record/referencePick';
@@ -16,7 +16,7 @@ import { readSourceSafety } from '../record/sourceSafety';
 import { activeLogUri, chooseClusterAddress, findStoredOrigins } from '../record/logOrigins';
 import type { LogArgument } from '../views/explorerTarget';
 import { askForTarget, proposeFolder } from './exportTarget';
-import { verifyForReport, writeCheckpoint } from './reportCheckpoints';
+import { offerToSaveCheckpoint, verifyForReport, writeCheckpoint } from './reportCheckpoints';
 import { rememberPeriod } from './evidencePeriod';
 import { askForPeriod } from './reportPeriod';
 import { offerReport } from './reportPreview';
@@ -65,16 +65,22 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Log
         : await run(checkpointLogSet(set, context.nowMs()), '');
       const bytes = await generateReportBytes(set, options, run);
       await writeFileAtomically(target, bytes);
-      return [
-        bytes,
-        nextCheckpoint && (await writeCheckpoint(nextCheckpoint, target)),
-        options.verdict,
-      ] as const;
+      return [bytes, nextCheckpoint, options.verdict] as const;
     },
   );
-  if (stored && next) await rememberReference(context, stored, 'written', next);
+  const remember = async (file: vscode.Uri | undefined): Promise<void> => {
+    // A verification cannot read a file from the browser.
+    if (stored && file && !isChosenInBrowser(file))
+      await rememberReference(context, stored, 'written', file);
+  };
+  const saved =
+    next && (isChosenInBrowser(target) ? 'unsaved' : await writeCheckpoint(next, target));
+  if (saved !== 'unsaved') await remember(saved);
   if (stored) await rememberPeriod(context, stored, span.name, period);
-  await offerReport(target, html, checkpoint, next, verdict);
+  await Promise.all([
+    offerReport(target, html, checkpoint, saved, verdict),
+    next && saved === 'unsaved' && offerToSaveCheckpoint(next, target).then(remember),
+  ]);
 };
 
 /**
