@@ -3,7 +3,11 @@ import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { plainLabel } from '../ui/plainLabel';
 import { connectionNodeOf, type ConnectionNode, type MessageNode } from '../tree/nodes';
-import { type AwsProfile, findDefaultRegion } from '../../sources/cloudwatch/credentials/profiles';
+import {
+  type AwsProfile,
+  findDefaultRegion,
+  findProfileInUse,
+} from '../../sources/cloudwatch/credentials/profiles';
 import { regionsToSearch } from '../../sources/cloudwatch/regions';
 import {
   type AwsConnection,
@@ -134,12 +138,17 @@ export const changeRegion: CommandFactory =
 async function askForProfile(
   profiles: readonly AwsProfile[],
 ): Promise<{ readonly name: string | undefined } | undefined> {
+  // Enter then takes the profile that the AWS CLI would use.
+  const current = await findProfileInUse();
+  const rankOf = ({ name }: AwsProfile): number => Number(name !== current.name);
   const items = [
-    ...profiles.map(({ name, region }) => ({
-      label: plainLabel(name),
-      description: plainLabel(region ?? ''),
-      name,
-    })),
+    ...profiles
+      .toSorted((one, other) => rankOf(one) - rankOf(other))
+      .map(({ name, region }) => ({
+        label: plainLabel(name),
+        description: plainLabel(region ?? ''),
+        name,
+      })),
     {
       label: vscode.l10n.t('Default credentials'),
       description: vscode.l10n.t('environment, default profile, or the role of this machine'),

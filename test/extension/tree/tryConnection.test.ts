@@ -120,6 +120,28 @@ describe('a connection that is added or moved to another region', () => {
     assert.deepEqual(stored.at(-1), { name: 'default@eu-west-1', region: 'eu-west-1' });
   });
 
+  it('is offered the current profile first, which is “default” unless AWS_PROFILE names another', async () => {
+    const profiles = ['audit', 'default', 'prod'].map((name) => ({
+      name,
+      region: undefined,
+      signIn: undefined,
+    }));
+    const listOffered = async (): Promise<readonly string[]> => {
+      const pick = new FakePick();
+      pick.show = () => pick.hide();
+      Object.assign(vscode.window, { createQuickPick: () => pick });
+      await addConnection({ ...context, profiles: () => Promise.resolve(profiles) })();
+      return pick.items.map(({ label }) => label);
+    };
+    assert.deepEqual(await listOffered(), ['default', 'audit', 'prod', 'Default credentials']);
+    process.env.AWS_PROFILE = 'prod';
+    try {
+      assert.deepEqual(await listOffered(), ['prod', 'audit', 'default', 'Default credentials']);
+    } finally {
+      delete process.env.AWS_PROFILE;
+    }
+  });
+
   it('is removed by Remove Connection even if the sample has the focus', async () => {
     await add('us-west-2');
     stubPrompt('showWarningMessage', () => 'Remove');
