@@ -44,7 +44,7 @@ export function warnOfUnseenHsms(timesUsecs: readonly number[]): readonly string
   const [from = '', to = ''] = [first, last].map(formatUtcDay);
   return [
     l10n.t(
-      'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them ({0}). If the cluster had other HSMs, pass their logs too.',
+      'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them ({0}). If the cluster had other HSMs, include their logs too.',
       from === to ? from : l10n.t('{0} to {1}', from, to),
     ),
   ];

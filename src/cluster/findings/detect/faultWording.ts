@@ -74,7 +74,7 @@ const faultTexts: Readonly<Record<FaultKind, FaultText>> = {
   ],
   'next-page': [
     'the download is incomplete',
-    'Download all events again, without --max-items or a limit, or pass the missing parts too.',
+    'Download all events again, without --max-items or a limit, or include the missing parts too.',
   ],
   'cut-list': [
     'part of the list cannot be read',

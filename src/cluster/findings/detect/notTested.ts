@@ -115,7 +115,7 @@ export function listVerdictNotes(context: AuditContext): {
   };
   if (notes.length === 0 && !facts.isPart && facts.isOneOfSeveral)
     warn(
-      'The log may be incomplete: it is that of one HSM, but keys were copied to or from others. Pass their logs too.',
+      'The log may be incomplete: it is that of one HSM, but keys were copied to or from others. Include their logs too.',
     );
   if (facts.looksFiltered())
     warn(

@@ -345,7 +345,7 @@ describe('the rate of regular work', () => {
 describe('the note on an HSM whose log is absent', () => {
   it('says that the logs may be incomplete, and asks for those of the other HSMs', () => {
     assert.deepEqual(warnOfUnseenHsms([atHour(0)]), [
-      'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them (2030-01-01). If the cluster had other HSMs, pass their logs too.',
+      'The logs may be incomplete: keys were copied, but the HSM at the other end is not in them (2030-01-01). If the cluster had other HSMs, include their logs too.',
     ]);
   });
 });
