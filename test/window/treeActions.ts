@@ -36,7 +36,7 @@ export async function rowMenu(
     await row.click({ button: 'right' });
     const isRightMenu = await window.page
       .locator('.part.sidebar .monaco-list-row.focused')
-      .filter({ has: window.page.getByText(label, { exact: true }) })
+      .filter({ has: window.treeRowText(label) })
       .waitFor({ timeout: menuOpenMs })
       .then(openSubmenu)
       .then(() => entry.waitFor({ timeout: menuOpenMs }))

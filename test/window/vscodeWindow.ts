@@ -341,10 +341,18 @@ export class VSCodeWindow {
   async treeRow(label: string): Promise<Locator> {
     const row = this.page
       .locator('.part.sidebar .monaco-list-row[role="treeitem"]')
-      .filter({ has: this.page.getByText(label, { exact: true }) })
+      .filter({ has: this.treeRowText(label) })
       .first();
     await row.waitFor();
     return row;
+  }
+
+  /** A row's label. A cluster with a name is also found by its id, which is then in its description. */
+  treeRowText(label: string): Locator {
+    const exact = this.page.getByText(label, { exact: true });
+    if (!/^cluster-\w+$/.test(label)) return exact;
+    const hasText = new RegExp(`(^| · )${label}( · |$)`);
+    return exact.or(this.page.locator('.label-description', { hasText }));
   }
 
   /** Expands a tree row and waits for its children. */
@@ -357,7 +365,9 @@ export class VSCodeWindow {
       }
       for (let wait = branchMs; wait > 0; wait -= pollMs) {
         const rows = await this.treeRows();
-        const at = rows.findIndex((one) => one.label === label);
+        const at = rows.findIndex((one) =>
+          [one.label, ...one.description.split(' · ')].includes(label),
+        );
         const [branch, first] = rows.slice(at, at + 2);
         if (branch?.expanded === true && first && first.level > branch.level) return;
         await this.page.waitForTimeout(pollMs);

@@ -2,12 +2,12 @@ import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { accountOf } from '../../sources/model/arn';
 import type { ClusterFacts, HsmFacts } from '../../sources/model/healthSource';
-import { shownTagLength } from '../../sources/model/logGroup';
 import { clusterState } from './resourceState';
 import type { ClusterNode, HsmNode, NoLogsNode } from './nodes';
 import { formatBytes } from '../../log/text/quantities';
-import { setAccessibleLabel, themeIcon } from './itemText';
+import { logContextValue, setAccessibleLabel, themeIcon } from './itemText';
 import { commandLink } from '../platform/commandIds';
+import { shortNameTag } from '../ui/clusterTitle';
 
 /** Audit logs must often be kept for a year or more, so shorter retention gets a warning. */
 const shortRetentionDays = 365;
@@ -20,26 +20,28 @@ export function clusterItem(
 ): vscode.TreeItem {
   const isGone = clusterState(node) === 'gone';
   const { cluster, connection } = node;
+  const facts = connection.facts.of(cluster);
+  const nameTag = facts?.nameTag;
+  const id = printable(cluster.name);
   // The sample needs no request, so it starts expanded.
   const item = new vscode.TreeItem(
-    printable(cluster.name),
+    nameTag === undefined ? id : shortNameTag(nameTag),
     connection.aws === undefined
       ? vscode.TreeItemCollapsibleState.Expanded
       : vscode.TreeItemCollapsibleState.Collapsed,
   );
-  const arn = cluster.arn === undefined ? '' : '.arn';
-  item.contextValue = `cluster${arn}`;
+  item.contextValue = logContextValue('cluster', cluster.arn, isGone);
   if (node.hasLogGroup) item.command = openLog;
-  const facts = connection.facts.of(cluster);
-  const expiresSoon = (cluster.retentionDays ?? Infinity) < shortRetentionDays;
-  const isWarning = facts?.state === 'DEGRADED' || !node.hasLogGroup || expiresSoon;
+  const isWarning = facts?.state === 'DEGRADED' || !node.hasLogGroup || expiresSoon(node);
   const usualColour = isGone ? 'disabledForeground' : undefined;
   const colour = isWarning ? 'problemsWarningIcon.foreground' : usualColour;
   item.iconPath = themeIcon('server-environment', colour);
-  const short = listClusterDetails(node, facts?.nameTag);
+  const short = listClusterDetails(node, nameTag === undefined ? undefined : id);
   if (short.length > 0) item.description = short.join(' · ');
   item.tooltip = tooltip(node, facts, nowMs).join('\n');
-  item.accessibilityInformation = { label: [printable(cluster.name), ...short].join(', ') };
+  item.accessibilityInformation = {
+    label: [printable(nameTag ?? cluster.name), ...short].join(', '),
+  };
   return item;
 }
 
@@ -87,8 +89,11 @@ export function hsmTooltipLines({
   ];
 }
 
-/** The parts of the row's description, most important first. */
-export function listClusterDetails(node: ClusterNode, nameTag?: string): readonly string[] {
+/**
+ * The parts of the row's description, most important first.
+ * @param id follows the warnings. For a row whose label lacks it.
+ */
+export function listClusterDetails(node: ClusterNode, id?: string): readonly string[] {
   const { cluster, hasLogGroup } = node;
   const facts = node.connection.facts.of(cluster);
   const parts: string[] = [];
@@ -98,8 +103,9 @@ export function listClusterDetails(node: ClusterNode, nameTag?: string): readonl
   if (clusterState(node) === 'unlisted') parts.push(vscode.l10n.t('copy or deleted'));
   // An active cluster is the usual case, and the side bar is narrow.
   if (facts?.state !== undefined && facts.state !== 'ACTIVE') parts.push(printable(facts.state));
-  if (nameTag !== undefined) parts.push(printable(nameTag, shownTagLength));
-  if (cluster.retentionDays !== undefined) parts.push(expiry(cluster.retentionDays));
+  const retention = cluster.retentionDays === undefined ? [] : [expiry(cluster.retentionDays)];
+  const ids = id === undefined ? [] : [id];
+  parts.push(...(expiresSoon(node) ? [...retention, ...ids] : [...ids, ...retention]));
   if (facts !== undefined) parts.push(hsmCount(facts.hsms.length));
   if (cluster.storedBytes !== undefined) parts.push(formatBytes(cluster.storedBytes));
   return parts;
@@ -154,6 +160,10 @@ function tooltip(
     lines.push(vscode.l10n.t('State and HSMs are not known: {0}', connection.facts.error.message));
   }
   return lines;
+}
+
+function expiresSoon({ cluster }: ClusterNode): boolean {
+  return (cluster.retentionDays ?? Infinity) < shortRetentionDays;
 }
 
 function expiry(days: number): string {

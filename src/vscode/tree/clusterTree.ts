@@ -33,6 +33,8 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
   private readonly nodes: NodeFactory;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
+  /** Has the sample's clock, from when its rows are first listed. */
+  private sampleTime: TreeTimeFormat | undefined;
   /** The ids of the nodes that are expanded. */
   private readonly expandedIds = new Set<string>();
   /** How often `setExpanded` has changed each connection, by id. */
@@ -60,7 +62,9 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
   }
 
   getTreeItem(node: TreeNode): vscode.TreeItem {
-    const item = renderTreeItem(node, this.openLog, this.time);
+    const isSample = connectionNodeOf(node)?.name === sampleConnectionName;
+    const time = isSample ? (this.sampleTime ?? this.time) : this.time;
+    const item = renderTreeItem(node, this.openLog, time);
     if (node.kind === 'connection' && this.expandedIds.has(nodeId(node)))
       item.collapsibleState = vscode.TreeItemCollapsibleState.Expanded;
     // VS Code applies `collapsibleState` only to a row with a new id.
@@ -74,6 +78,10 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
   async getChildren(node?: TreeNode): Promise<TreeNode[]> {
     if (node === undefined) return this.topRows();
     this.expandedIds.add(nodeId(node));
+    if (node.kind === 'connection' && node.aws === undefined) {
+      const sample = await this.connections.source(node.name).health?.();
+      this.sampleTime ??= sample && this.time.withClock(() => sample.nowMs());
+    }
     return this.rows.childrenOf(node);
   }
 

@@ -1,7 +1,11 @@
 import * as vscode from 'vscode';
+import { dayMs } from '../../log/time/units';
 
 const date = { month: 'short', day: 'numeric', timeZone: 'UTC' } as const;
 const time = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
+
+/** Up to this age, a date without its year cannot be taken for a recent one. */
+const maxAgeWithoutYearMs = 300 * dayMs;
 
 /** Formats times for the tree, in UTC like the HSMs. */
 export class TreeTimeFormat {
@@ -15,11 +19,17 @@ export class TreeTimeFormat {
     private readonly locale: string,
   ) {}
 
-  /** Unix ms as `Apr 17, 18:12`, or `Apr 17, 2024` for other years. */
+  /** The same formats for a source that has a clock of its own. */
+  withClock(nowMs: () => number): TreeTimeFormat {
+    return new TreeTimeFormat(nowMs, this.locale);
+  }
+
+  /** Unix ms as `Apr 17, 18:12`, or as `Apr 17, 2024` if that is long ago. */
   short(timeMs: number): string {
-    const year = new Date(timeMs).getUTCFullYear();
-    const format = year === new Date(this.nowMs()).getUTCFullYear() ? this.minute : this.day;
-    return format.format(timeMs);
+    const ageMs = this.nowMs() - timeMs;
+    // This computer's clock may be behind.
+    const isRecent = ageMs > -dayMs && ageMs <= maxAgeWithoutYearMs;
+    return (isRecent ? this.minute : this.day).format(timeMs);
   }
 
   /** Unix ms as `2026-04-17 18:12:07 UTC`. */
@@ -40,6 +50,15 @@ export class TreeTimeFormat {
 export function setAccessibleLabel(item: vscode.TreeItem, ...more: readonly string[]): void {
   const parts = [item.label, item.description, ...more].filter((one) => typeof one === 'string');
   item.accessibilityInformation = { label: parts.join(', ') };
+}
+
+/** The `viewItem` by which package.json chooses the menu of a cluster or stream. */
+export function logContextValue(
+  kind: 'cluster' | 'stream',
+  arn: string | undefined,
+  isEnded: boolean,
+): string {
+  return `${kind}${arn === undefined ? '' : '.arn'}${isEnded ? '.ended' : ''}`;
 }
 
 export function themeIcon(id: string, colour?: string): vscode.ThemeIcon {

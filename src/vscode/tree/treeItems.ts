@@ -13,7 +13,7 @@ import type {
   TreeNode,
   StreamNode,
 } from './nodes';
-import { type TreeTimeFormat, setAccessibleLabel, themeIcon } from './itemText';
+import { type TreeTimeFormat, logContextValue, setAccessibleLabel, themeIcon } from './itemText';
 import { commandLink } from '../platform/commandIds';
 
 /** Renders a node. Names are untrusted and always shown as plain text. */
@@ -146,9 +146,9 @@ function streamItem(
 ): vscode.TreeItem {
   const { stream, parent } = node;
   const item = new vscode.TreeItem(printable(stream.name, 520));
-  item.contextValue = stream.arn === undefined ? 'stream' : 'stream.arn';
-  item.command = openLog;
   const isEnded = streamState(node, time.nowMs()) === 'gone';
+  item.contextValue = logContextValue('stream', stream.arn, isEnded);
+  item.command = openLog;
   item.iconPath = themeIcon(
     streamKinds[stream.kind].icon,
     isEnded ? 'disabledForeground' : undefined,

@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
+import { dayMs, hourMs } from '../../../src/log/time/units';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { useShortBackoff } from '../../fixtures/shortBackoff';
@@ -17,13 +18,13 @@ describe('the tree with data from DescribeClusters', () => {
   afterEach(() => endpoint.stop());
 
   /** A tree on the local endpoint, with its connection expanded and cluster facts loaded. */
-  async function openTree() {
+  async function openTree(nowMs = Date.UTC(2026, 5, 1)) {
     const source = new CloudWatchSource({
       name: 'prod',
       region: 'us-east-1',
       endpoint: endpoint.url,
     });
-    const { tree, row, rows, reported, changed } = treeOf({ prod: source });
+    const { tree, row, rows, reported, changed } = treeOf({ prod: source }, { nowMs });
     const prod = await row('prod');
     const known = new Promise<void>((resolve) => {
       tree.onDidChangeTreeData(() => resolve());
@@ -39,7 +40,7 @@ describe('the tree with data from DescribeClusters', () => {
       EniIp?: string;
       EniIpV6?: string;
     }[],
-    changes: { ClusterId?: string; State?: string; CreateTimestamp?: Date } = {},
+    changes: Partial<Omit<Endpoint['surroundings']['clusters'][number], 'Hsms'>> = {},
   ): void {
     endpoint.surroundings.clusters.push({
       ClusterId: id,
@@ -100,6 +101,58 @@ describe('the tree with data from DescribeClusters', () => {
       live!.item.tooltip as string,
       /\nIP address: 10\.0\.0\.7\nIPv6 address: 2001:db8::7$/,
     );
+  });
+
+  it('labels a cluster with its name, puts its id after any warning, and orders by id', async () => {
+    const names = {
+      'cluster-aaaaaaaaaa2': 'staging',
+      'cluster-bbbbbbbbbb2': 'payments-card-issuing-eu-production',
+      'cluster-cccccccccc2': 'a\u202eb',
+    };
+    for (const [ClusterId, Value] of Object.entries(names))
+      seedCluster([], { ClusterId, TagList: [{ Key: 'Name', Value }] });
+    for (const [at, days] of [400, 30].entries()) {
+      const group = `/aws/cloudhsm/${Object.keys(names)[at]}`;
+      endpoint.store.seed(group, 'hsm-a', []);
+      endpoint.store.group(group).retentionInDays = days;
+    }
+    const { prod, rows, known } = await openTree();
+    await known;
+    const shown = await rows(prod);
+    assert.deepEqual(
+      shown.map(({ label, item }) => [label, String(item.description).split(' · 0 HSMs')[0]]),
+      [
+        ['staging', 'cluster-aaaaaaaaaa2 · expires after 400 days'],
+        ['payments-ca…u-production', 'expires after 30 days · cluster-bbbbbbbbbb2'],
+        ['a\\u202eb', 'no logs · cluster-cccccccccc2'],
+      ],
+    );
+    assert.match(
+      shown[1]?.item.accessibilityInformation?.label ?? '',
+      /^payments-card-issuing-eu-production, .*cluster-bbbbbbbbbb2/,
+    );
+  });
+
+  it('gives the time of a last event for 300 days, also across New Year, and then its year', async () => {
+    const nowMs = Date.UTC(2027, 0, 1, 1, 15);
+    const ages = { 'hsm-a': 3 * hourMs, 'hsm-b': 300 * dayMs, 'hsm-c': 301 * dayMs };
+    for (const [hsm, ageMs] of Object.entries(ages))
+      endpoint.store.seed(logGroup, hsm, [{ timestamp: nowMs - ageMs, message: 'Time: ' }]);
+    const { prod, row, rows } = await openTree(nowMs);
+    assert.deepEqual(
+      (await rows(await row(id, prod))).slice(1).map(({ item }) => item.description),
+      ['Dec 31, 22:15', 'Mar 7, 01:15', 'Mar 6, 2026'],
+    );
+  });
+
+  it('marks a deleted cluster and its HSMs as ended for their menus', async () => {
+    endpoint.store.seed(logGroup, 'hsm-a', []);
+    seedCluster([], { State: 'DELETED' });
+    const { prod, row, known } = await openTree();
+    await known;
+    const cluster = await row(id, prod);
+    assert.equal(cluster.item.contextValue, 'cluster.arn.ended');
+    assert.equal((await row('hsm-a', cluster)).item.contextValue, 'stream.arn.ended');
   });
 
   it('warns of a log group whose events expire', async () => {

@@ -29,7 +29,7 @@ describe('the tree of clusters', () => {
     const times = streams.map(({ node }) => node.kind === 'stream' && node.stream.lastEventTime);
     assert.deepEqual(times, times.toSorted().reverse());
     for (const { item } of streams) {
-      assert.equal(item.contextValue, 'stream');
+      assert.match(item.contextValue ?? '', /^stream(\.ended)?$/);
       assert.equal(item.collapsibleState, vscode.TreeItemCollapsibleState.None);
       assert.equal(item.command?.command, 'cloudhsm.openStream');
       assert.match(
@@ -37,6 +37,14 @@ describe('the tree of clusters', () => {
         /\nLast event: \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC or later$/m,
       );
     }
+  });
+
+  it('dates the sample’s streams by the sample’s clock, however late it is', async () => {
+    const settings = { showSample: true, nowMs: Date.UTC(2040, 0, 1) };
+    const { row, rows } = treeOf({ sample: new SampleSource() }, settings);
+    const [cluster] = await rows(await row('Sample cluster'));
+    const newest = (await rows(cluster)).find(({ label }) => label.startsWith('hsm-'));
+    assert.match(newest?.item.description as string, /^Apr 17, \d\d:\d\d/);
   });
 
   it('shows an endpoint that an environment variable sets', async () => {

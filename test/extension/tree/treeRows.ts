@@ -28,6 +28,7 @@ export interface Row {
 
 interface TreeSettings {
   readonly showSample?: boolean;
+  readonly nowMs?: number;
   /** The connections setting. Defaults to one connection per source. */
   readonly settings?: unknown;
 }
@@ -35,7 +36,7 @@ interface TreeSettings {
 /** A cluster tree with accessors for tests. */
 export function treeOf(
   sources: Readonly<Record<string, LogSource>>,
-  { showSample = false, settings }: TreeSettings = {},
+  { showSample = false, nowMs = Date.UTC(2026, 5, 1), settings }: TreeSettings = {},
 ) {
   const setting =
     settings ??
@@ -58,7 +59,7 @@ export function treeOf(
     { value: showSample },
     { command: 'cloudhsm.openStream', title: 'Open' },
     (error) => reported.push(error),
-    new TreeTimeFormat(() => Date.UTC(2026, 5, 1), 'en'),
+    new TreeTimeFormat(() => nowMs, 'en'),
     new Favourites(createMemento()),
   );
   tree.onDidChangeTreeData((node) => changed.push(node));

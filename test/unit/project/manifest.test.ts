@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { generatedParts } from '../../../generators/generatedFiles';
+import * as schemes from '../../../src/vscode/addresses/schemes';
 
 interface Entry {
   readonly command?: string;
@@ -23,6 +24,7 @@ interface Manifest {
     };
     readonly keybindings: readonly Entry[];
     readonly menus: Readonly<Record<string, readonly Entry[]>>;
+    readonly resourceLabelFormatters: readonly object[];
     readonly walkthroughs: readonly {
       readonly steps: readonly {
         readonly title: string;
@@ -53,6 +55,19 @@ const hidden = (menus.commandPalette ?? [])
 const reading = commands
   .map(({ command }) => command)
   .filter((command) => /\.goTo(?:Next|Previous)|\.goTo(?:Time|Sequence)$/.test(command));
+
+describe('the schemes of the extension', () => {
+  it('each separate their paths with a slash, also for a Windows client of a Linux host', () => {
+    const own = Object.entries(schemes).flatMap(([name, scheme]) =>
+      name.endsWith('Scheme') && scheme !== schemes.liveTailScheme ? [scheme] : [],
+    );
+    const formatting = { label: '${path}', separator: '/' };
+    assert.deepEqual(
+      new Set((json('package.json') as Manifest).contributes.resourceLabelFormatters),
+      new Set(own.map((scheme) => ({ scheme, formatting }))),
+    );
+  });
+});
 
 describe('the commands of the extension', () => {
   it('each have a title and the category CloudHSM', () => {

@@ -71,6 +71,26 @@ describe('the tree of clusters in the window', () => {
     await takePicture(window(), 'tree-facts');
   });
 
+  it('offers Live for an HSM that exists, and not for one that has ended', async () => {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('prod');
+    await window().expandTreeRow(id);
+    await waitForDescription('hsm-gone', /^ended/);
+    for (const [hsm, count] of [
+      ['hsm-live', 1],
+      ['hsm-gone', 0],
+    ] as const) {
+      const row = await window().treeRow(hsm);
+      await row.hover();
+      assert.equal(await row.getByRole('button', { name: /Live/ }).count(), count, hsm);
+      await row.click({ button: 'right' });
+      const items = window().page.getByRole('menuitem');
+      await items.getByText('Download Stream…').waitFor();
+      assert.equal(await items.getByText('Show Live Events').count(), count, hsm);
+      await window().closePrompts();
+    }
+  });
+
   it('says why a cluster has no log group, and offers the check', async () => {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
