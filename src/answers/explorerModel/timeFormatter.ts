@@ -86,7 +86,8 @@ export class TimeFormatter {
     return format.format(usecsToMs(usecs));
   }
 
-  private year(ms: number): number {
+  /** The year of a time, Unix ms. */
+  year(ms: number): number {
     return new Date(this.days.dayOf(msToUsecs(ms)).number * dayMs).getUTCFullYear();
   }
 
@@ -151,18 +152,18 @@ export class TimeFormatter {
       : l10n.t('on {0} at {1}', date, time);
   }
 
-  /** `12 March`, with the year unless it is the current one. */
-  date(usecs: number): string {
+  /** `12 March`, by default with the year unless it is the current one. */
+  date(usecs: number, hasYear?: boolean): string {
     if (!isDate(usecs)) return l10n.t('an unknown day');
-    const format = this.isThisYear(usecs) ? this.shortDayFormat : this.dateFormat;
+    const format = (hasYear ?? !this.isThisYear(usecs)) ? this.dateFormat : this.shortDayFormat;
     return format.format(usecsToMs(usecs));
   }
 
-  /** For a narrow column: `12 Mar`, with the year unless it is the current one. */
-  shortDate(usecs: number): string {
+  /** For a narrow column: `12 Mar`, with the year as in `date`. */
+  shortDate(usecs: number, hasYear?: boolean): string {
     if (!isDate(usecs)) return '';
     const [own, other] = (this.briefFormats ??= [this.briefFormat(), this.briefFormat('numeric')]);
-    return (this.isThisYear(usecs) ? own : other)?.format(usecsToMs(usecs)) ?? '';
+    return ((hasYear ?? !this.isThisYear(usecs)) ? other : own)?.format(usecsToMs(usecs)) ?? '';
   }
 
   /** `12 Mar 03:12`, or only the date if that needs a year. */

@@ -63,6 +63,8 @@ export interface PageNote {
   readonly isWarning: boolean;
   /** Whether it is short enough to stand beside the tabs. */
   readonly isBrief?: boolean;
+  /** Whether a full line may cut it short. Never a warning or a caveat. */
+  readonly mayBeCut?: boolean;
   /** Whether the Findings view says this itself, in place of the coverage line. */
   readonly isOnFindings?: boolean;
   /** For the tooltip. */
@@ -72,8 +74,8 @@ export interface PageNote {
 
 /** What the result covers. Always shown. */
 export interface Coverage {
-  /** The cluster's name with its id, if it has a `Name` tag. */
-  readonly cluster?: string;
+  /** The cluster, if it has a `Name` tag. `title` has the name uncut. */
+  readonly cluster?: { readonly name: string; readonly id: string; readonly title: string };
   /** `79 of 96 events` */
   readonly count: string;
   readonly shown: number;
@@ -99,7 +101,11 @@ export interface EventChart extends MsRange {
   readonly events: readonly number[];
   readonly failed: readonly number[];
   /** The labels of the time axis. */
-  readonly ticks: readonly { readonly timeMs: number; readonly label: string }[];
+  readonly ticks: readonly {
+    readonly timeMs: number;
+    readonly label: string;
+    readonly hasYear?: boolean;
+  }[];
   /** One per HSM. `spans` are the ranges without gaps, or those in which a key or user existed. */
   readonly lanes: readonly {
     readonly name: string;

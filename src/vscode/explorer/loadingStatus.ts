@@ -4,7 +4,7 @@ import { explorerScheme } from '../addresses/schemes';
 import type { PageNote, Overview } from '../../answers/explorerModel/viewModel';
 import type { Listing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
-import { formatNamedCluster } from '../../sources/model/logGroup';
+import { shortNameTag } from '../ui/clusterTitle';
 import type { ExplorerDocument } from './explorerSource';
 
 /**
@@ -25,7 +25,11 @@ export function addLoadingStatus(
   const hasClients = (loaded.clients ?? []).length > 0;
   const coverage = { ...overview.coverage, notes: [...overview.coverage.notes, ...notes] };
   const cluster = source.identify?.();
-  if (cluster?.nameTag !== undefined) coverage.cluster = formatNamedCluster(cluster);
+  if (cluster?.nameTag !== undefined) {
+    const id = printable(cluster.id);
+    const title = `${printable(cluster.nameTag, 256)} (${id})`;
+    coverage.cluster = { name: shortNameTag(cluster.nameTag), id, title };
+  }
   const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
   if (hasClients && !hasEvents && !isReading && !loader.canFetch)
     coverage.notes.push(plainNote(l10n.t('Not linked to a cluster'), add));

@@ -32,6 +32,7 @@ export function explorerStrings() {
     keys: l10n.t('Keys'),
     who: l10n.t('Who'),
     inferred: l10n.t('Dotted names are inferred'),
+    inferredName: l10n.t('The sender {0} is inferred.', '{0}'),
     unread: l10n.t('not read'),
     what: l10n.t('What happened'),
     newestFirst: l10n.t('Newest first'),

@@ -29,7 +29,7 @@ export class TimelineScale {
 
   /** As many ticks as have room for their labels. */
   ticks(format: TimeFormatter, maxTicks = 8): readonly TimeTick[] {
-    const ticks = chooseTimeTicks(this.range.from, this.range.to, format, maxTicks);
+    const ticks = chooseTimeTicks(this.range.from, this.range.to, format, 'date', maxTicks);
     const widthOf = ({ label }: TimeTick): number => (label.length + 1) * characterWidth;
     const [first = 0, second = Infinity] = ticks.map(({ timeMs }) => this.xOf(timeMs));
     if (maxTicks > 1 && ticks.some((tick) => widthOf(tick) > second - first))

@@ -94,6 +94,68 @@ describe("the explorer's page in a browser of its own", () => {
     });
   }
 
+  it('keeps the table in place whatever the line of counts holds, and cuts no name, count or warning', async () => {
+    const [span, warning] = incident.coverage.notes;
+    const text = 'All 17 HSMs (15 deleted), November 10, 2026 – January 1, 2027';
+    const name = 'payments-ca…u-production';
+    const coverage = {
+      ...incident.coverage,
+      cluster: { name, id: 'cluster-abcdefghij2', title: name },
+      count: '14,211 of 14,212 events',
+      notes: [{ ...span!, content: [{ text }] }, warning!],
+      isReading: true,
+    };
+    await open();
+    for (const width of [1500, 1040, 900, 700]) {
+      await page.setViewportSize({ width, height: 710 });
+      await show();
+      await page.getByText('96 events', { exact: true }).waitFor();
+      const before = await page.getByRole('treegrid').boundingBox();
+      await show({ coverage });
+      await page.getByText(name).waitFor();
+      assert.equal((await page.getByRole('treegrid').boundingBox())?.y, before?.y, `at ${width}`);
+      const cut = await page.evaluate<string[]>(`
+        Array.from(document.querySelectorAll('.counts :is(.clusterName, strong, .isWarning)'))
+          .filter((one) => one.scrollWidth > one.clientWidth || one.getBoundingClientRect().right > innerWidth)
+          .map((one) => one.textContent)`);
+      assert.deepEqual(cut, [], `at ${width}`);
+    }
+  });
+
+  it('centres each label of the chart below its tick, and keeps the year if labels must go', async () => {
+    const { from, to } = incident.chart!;
+    const ticks = ['Dec 30', 'Dec 31', 'Jan 1, 2027'].map((label, at) => ({
+      timeMs: from + (to - from) * [0.2, 0.6, 0.61][at]!,
+      label,
+      hasYear: at === 2,
+    }));
+    await open();
+    await show({ chart: { ...incident.chart!, ticks } });
+    const labels = page.locator('.chart .tick');
+    assert.deepEqual((await labels.allTextContents()).toSorted(), ['Dec 30', 'Jan 1, 2027']);
+    for (const at of [0, 1]) {
+      const label = (await labels.nth(at).boundingBox())!;
+      const tick = (await page.locator('.chart .tickMark').nth(at).boundingBox())!;
+      assert.ok(Math.abs(label.x + label.width / 2 - tick.x - tick.width / 2) < 2);
+    }
+  });
+
+  it('says in words that a banner’s dotted name is inferred', async () => {
+    await open();
+    const content: RichText = [
+      { text: 'Key 7: created by ' },
+      { text: 'bob', look: 'inferred' },
+      { text: '.' },
+    ];
+    await show({ findings: [{ content, level: 'low', search: '', link: '' }] });
+    const sentence = page.locator('.banners .sentence');
+    const text = 'Key 7: created by bob. The sender bob is inferred.';
+    assert.deepEqual(
+      [await sentence.textContent(), await sentence.getAttribute('title')],
+      [text, text],
+    );
+  });
+
   it('goes to the end of a table only once its length is known', async () => {
     await open();
     await show({ hasMoreLines: true });

@@ -72,5 +72,5 @@ export function* buildBars(
     failed.push(failures);
     edges.push(format.moment(msToUsecs(timeOf(bar + 1))));
   }
-  return { from, to, events, failed, edges, ticks: chooseTimeTicks(from, to, format) };
+  return { from, to, events, failed, edges, ticks: chooseTimeTicks(from, to, format, 'shortDate') };
 }

@@ -39,7 +39,7 @@ export function describeCoverage(
   const clientRowCount = clientRows.counts.reduce((sum, count) => sum + count, 0);
   const notes: PageNote[] = [];
   const addBrief = (text: string): void => {
-    notes.push({ ...plainNote(text), isBrief: true });
+    notes.push({ ...plainNote(text), isBrief: true, mayBeCut: true });
   };
   const span = hasEvents ? formatSpan(facts, hsms, search.time) : '';
   if (span !== '') addBrief(span);

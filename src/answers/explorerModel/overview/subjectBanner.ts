@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../../log/event/category';
 import { OutcomeCode } from '../../../log/event/outcome';
-import { isSameUser } from '../../../log/table/sender';
+import { type Certainty, isSameUser } from '../../../log/table/sender';
 import { Completeness } from '../../../cluster/findings/activity/completeness';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { findUserLoss } from '../../../cluster/record/lostUsers';
@@ -86,7 +86,9 @@ export function buildSubjectBanner(
         : l10n.t('exported on {0}', [...new Set(when)].join(', '));
     sentences.push([{ text }]);
   }
-  if (history.deleted !== null) sentences.push(describeDeletion(history, format));
+  const { ended } = user ?? keys[0] ?? {};
+  if (history.deleted !== null)
+    sentences.push(describeDeletion(history, ended && record.senderOf(ended.event).sure, format));
   const loss = user && findUserLoss(record, user, record.lastUsecs);
   if (loss !== undefined)
     sentences.push([
@@ -167,7 +169,7 @@ function describeType(type: string | undefined, owner: string | undefined): Rich
 }
 
 function describeCreation(
-  { made, madeBy, hasAppeared, role, origin }: LifetimeSummary,
+  { made, madeBy, hasAppeared, role, origin, sure }: LifetimeSummary,
   mayBeUnread: boolean,
   format: TimeFormatter,
 ): RichText {
@@ -183,17 +185,20 @@ function describeCreation(
     const text = isImported ? l10n.t('imported on {0}', date) : l10n.t('created on {0}', date);
     return [...kind, { text }];
   }
-  const by: RichTextPart = { text: printable(madeBy, 64), look: 'strong' };
   const sentence = isImported ? l10n.t('imported on {0} by {1}') : l10n.t('created on {0} by {1}');
-  return [...kind, ...fillSentence(sentence, date, by)];
+  return [...kind, ...fillSentence(sentence, date, senderPart(madeBy, sure))];
 }
 
 function describeDeletion(
   { deleted, deletedBy }: LifetimeSummary,
+  sure: Certainty | undefined,
   format: TimeFormatter,
 ): RichText {
   const date = format.date(deleted ?? NaN);
   if (deletedBy === null) return [{ text: l10n.t('deleted on {0}', date) }];
-  const by: RichTextPart = { text: printable(deletedBy, 64), look: 'strong' };
-  return fillSentence(l10n.t('deleted on {0} by {1}'), date, by);
+  return fillSentence(l10n.t('deleted on {0} by {1}'), date, senderPart(deletedBy, sure));
+}
+
+function senderPart(name: string, sure: Certainty | undefined): RichTextPart {
+  return { text: printable(name, 64), look: sure === 'recorded' ? 'strong' : 'inferred' };
 }

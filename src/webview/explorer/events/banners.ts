@@ -1,9 +1,11 @@
 import { type Banner, type Overview, toPlainText } from '../../../answers/explorerModel/viewModel';
-import { button, element } from '../../rendering';
+import { button, element, fillPlaceholders } from '../../rendering';
 import { levelIcon } from '../icon';
+import type { ExplorerStrings } from '../messages';
 import { renderRichText, type LinkHost } from '../richText';
 
 export interface BannerHost extends LinkHost {
+  readonly strings: ExplorerStrings;
   readonly showFindings: () => void;
   /** Follows a link to the card that a search chooses in the Findings view. */
   readonly openCard: (search: string) => void;
@@ -27,10 +29,16 @@ export class Banners {
   private renderBanner(finding: Banner, currentSearch: string): HTMLElement {
     const { incident, card, content, level, more, search, link } = finding;
     const { host } = this;
+    // The dots under a name reach neither a tooltip nor a screen reader.
+    const dotted = new Set(content.flatMap(({ text, look }) => (look === 'inferred' ? text : [])));
+    const caveat = [...dotted]
+      .map((name) => ` ${fillPlaceholders(host.strings.inferredName, name)}`)
+      .join('');
     const sentence = element(
       'span',
-      { class: 'sentence', title: toPlainText(content) },
+      { class: 'sentence', title: toPlainText(content) + caveat },
       ...renderRichText(content, host),
+      ...(caveat === '' ? [] : [element('span', { class: 'said' }, caveat)]),
     );
     const headline =
       card === undefined

@@ -7,7 +7,7 @@ import {
   placeTip,
   setSlider,
 } from '../../rendering';
-import { hatchPattern, renderLanes, lanesHeight, namesWidth, renderLabelRow } from './chartLanes';
+import { hatchPattern, renderLanes, lanesHeight, namesWidth, renderTimeAxis } from './chartLanes';
 import { svgElement } from '../icon';
 import type { ExplorerStrings } from '../messages';
 
@@ -101,7 +101,7 @@ export class HistogramView {
       ...unread.flatMap(([start, end]) => this.renderUnread(x(start), x(end), tall)),
       ...(hidesBars ? [] : this.renderBars(chart)),
       ...renderLanes(lanes, x, lanesTop),
-      ...renderLabelRow(ticks, x, bottom + 11, 'tick'),
+      ...renderTimeAxis(ticks, x, bottom),
       ...(chosen === undefined ? [] : outlineRange(x(chosen[0]), x(chosen[1]), tall)),
     ];
     const marked = this.chosen;
@@ -116,7 +116,7 @@ export class HistogramView {
         }),
       );
     }
-    const height = bottom + 15;
+    const height = bottom + 17;
     this.slider.replaceChildren(
       svgElement('svg', { width, height, 'aria-hidden': 'true' }, ...parts),
     );

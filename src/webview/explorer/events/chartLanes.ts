@@ -46,7 +46,9 @@ export function renderLanes(lanes: readonly Lane[], x: Scale, top: number): read
   const step = laneHeight(lanes);
   const first = top + lanesHeight(lanes) - (lanes.length - 0.5) * step;
   return [
-    ...renderLabelRow(labelsOf(lanes), x, top + 10, 'label'),
+    ...fitLabels(labelsOf(lanes), x).map(({ label, start }) =>
+      svgElement('text', { x: start, y: top + 10, class: 'label' }, label),
+    ),
     ...lanes.map((lane, index) => {
       const y = first + index * step;
       const marks = lane.marks.map(({ timeMs, title, label, isWarning }) => {
@@ -109,21 +111,40 @@ function renderSpans(
   });
 }
 
-/** Draws as many texts as fit, in their order. Ticks start at their time; labels are centred on it. */
-export function renderLabelRow(
-  texts: EventChart['ticks'],
+/** Draws the ticks whose labels fit. Those that give a year go first, since the others rely on them. */
+export function renderTimeAxis(
+  ticks: EventChart['ticks'],
   x: Scale,
-  y: number,
-  look: 'tick' | 'label',
+  top: number,
 ): readonly SVGElement[] {
+  const ranked = ticks.toSorted(
+    (one, other) => Number(other.hasYear ?? false) - Number(one.hasYear ?? false),
+  );
+  return fitLabels(ranked, x).flatMap(({ timeMs, label, start }) => [
+    svgElement('path', { d: `M${Math.floor(x(timeMs)) + 0.5} ${top}v4`, class: 'tickMark' }),
+    svgElement(
+      'text',
+      {
+        x: start + (label.length * letterWidth) / 2,
+        y: top + 14,
+        'text-anchor': 'middle',
+        class: 'tick',
+      },
+      label,
+    ),
+  ]);
+}
+
+/** As many texts as fit in a row, in their order, each with the x at which it is centred on its time. */
+function fitLabels(texts: EventChart['ticks'], x: Scale) {
   const taken: (readonly [from: number, to: number])[] = [];
   return texts.flatMap(({ timeMs, label }) => {
     const width = label.length * letterWidth;
-    const start = Math.min(x(timeMs) - (look === 'label' ? width / 2 : 0), x(Infinity) - width);
+    const start = Math.min(x(timeMs) - width / 2, x(Infinity) - width);
     const end = start + width + 8;
     if (start < 0 || taken.some(([from, to]) => start < to && from < end)) return [];
     taken.push([start, end]);
-    return svgElement('text', { x: start, y, class: look }, label);
+    return { timeMs, label, start };
   });
 }
 

@@ -190,6 +190,26 @@ describe('the banners and chart of the explorer', () => {
     }
   });
 
+  it('marks the inferred senders in the life of a key and of a user', () => {
+    const cluster = smallCluster();
+    const [classic, , newer] = cluster.hsms;
+    const [inferred, recorded] = [classic, newer].map((hsm) => {
+      const client = cluster.connect(hsm).logIn('payments_app');
+      const key = client.makeTokenKey();
+      client.deleteKey(key);
+      client.leave();
+      return key;
+    });
+    const model = exploredCluster(cluster);
+    const dottedNames = (search: string) =>
+      atOnce(model.search(search))
+        .findings[0]?.content.filter(({ look }) => look === 'inferred')
+        .map(({ text }) => text);
+    assert.deepEqual(dottedNames(`key:${inferred}`), ['payments_app', 'payments_app']);
+    assert.deepEqual(dottedNames(`key:${recorded}`), []);
+    assert.deepEqual(dottedNames('user:payments_app'), ['admin']);
+  });
+
   it('reports the number of missing events, and marks where the gap starts and ends', () => {
     const cluster = smallCluster();
     const [first, second] = cluster.hsms;
