@@ -1,14 +1,7 @@
-import * as vscode from 'vscode';
 import { asHumanError, HumanError } from '../../sources/humanError';
+import { isCancellation } from '../platform/cancellation';
 import { showError } from '../ui/remedies';
 import type { CommandFactory, CommandContext } from './context';
-
-function isCancellation(error: unknown): boolean {
-  return (
-    error instanceof vscode.CancellationError ||
-    (error instanceof Error && error.name === 'AbortError')
-  );
-}
 
 /**
  * Wraps a command to show its errors: a `HumanError` with a button for its remedy, anything else

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { sourceUrisOf } from '../addresses/decodedAddress';
 import {
+  countLineBreaks,
   keepTextInSight,
   preserveCursors,
   preserveScroll,
@@ -27,10 +28,14 @@ export const openStream: CommandFactory = (context) => async (chosen?: StreamNod
   const node = chosen ?? (await pickStreamRow(context, vscode.l10n.t('Open which log stream?')));
   if (node === undefined) return;
   const uri = rowUri(node);
+  await context.streams.owners.during([uri], () => showNewestEvents(context, uri));
+};
+
+async function showNewestEvents(context: CommandContext, uri: vscode.Uri): Promise<void> {
   const { streams, log } = context;
   try {
     await withCancellableProgress(
-      vscode.l10n.t('Fetching the newest events of {0}', node.stream.name),
+      vscode.l10n.t('Fetching the newest events of {0}', targetName([uri])),
       (signal) => fetchNewer(context, uri, signal),
     );
   } catch (error) {
@@ -41,12 +46,12 @@ export const openStream: CommandFactory = (context) => async (chosen?: StreamNod
   }
   const editor = await vscode.window.showTextDocument(uri, { preview: false });
   // VS Code may have kept the document from before the fetch.
-  await waitForLineCount(editor.document, countLines(streams, uri));
+  await waitForLineCount(editor.document, () => countLines(streams, uri));
   revealEnd(editor, context.audit);
-};
+}
 
 function countLines(streams: StreamDocuments, uri: vscode.Uri): number {
-  return streams.get(uri)?.text.match(/\r\n?|\n/g)?.length ?? 0;
+  return countLineBreaks(streams.get(uri)?.text);
 }
 
 /** Scrolls to the newest event, unless the cursor has already been moved. */
@@ -78,7 +83,9 @@ export const reloadStream: CommandFactory = (context) => async (target?: vscode.
         vscode.l10n.t('Fetching the newest events of {0}', targetName(targets)),
         (signal) => Promise.all(targets.map((uri) => streams.reload(uri, signal))),
       );
-    await keepTextInSight(targets, reload, (uri) => countLines(streams, uri));
+    await streams.owners.during(targets, () =>
+      keepTextInSight(targets, reload, (uri) => countLines(streams, uri)),
+    );
   }
   if (unopened !== undefined) await openAgain(unopened);
 };
@@ -100,15 +107,20 @@ async function openAgain(uri: vscode.Uri): Promise<void> {
 export const openNewerEvents: CommandFactory = (context) => async (target?: vscode.Uri) => {
   const { streams } = context;
   const targets = findStreamUris(streams, target);
+  const isReplaced = targets.some((uri) => streams.get(uri)?.isOutdated);
   const counts = await withCancellableProgress(
     vscode.l10n.t('Fetching newer events of {0}', targetName(targets)),
-    (signal) => Promise.all(targets.map((uri) => fetchNewer(context, uri, signal))),
+    (signal) =>
+      streams.owners.during(targets, () =>
+        Promise.all(targets.map((uri) => fetchNewer(context, uri, signal))),
+      ),
   );
-  const count = counts.reduce((sum, added) => sum + added, 0);
+  const outcome = isReplaced
+    ? vscode.l10n.t('The connection has changed, so its newest events replaced the earlier ones.')
+    : newerEventsMessage(counts.reduce((sum, added) => sum + added, 0));
   const [missing] = targets.flatMap((uri) => streams.get(uri)?.missing ?? []);
   // `missing` quotes an error, in which the status bar would render `$(…)` as icons.
-  const message =
-    missing === undefined ? `$(check) ${newerEventsMessage(count)}` : plainLabel(missing, 400);
+  const message = missing === undefined ? `$(check) ${outcome}` : plainLabel(missing, 400);
   vscode.window.setStatusBarMessage(message, 8000);
 };
 
@@ -142,48 +154,52 @@ function newerEventsMessage(count: number): string {
 }
 
 /** Prepends a page of older events to each stream in the document. */
-export const openOlderEvents: CommandFactory =
-  ({ decoded, streams }) =>
-  async (target?: vscode.Uri) => {
-    const targets = findStreamUris(streams, target);
-    let count = 0;
-    let total = 0;
-    const grown: vscode.Uri[] = [];
-    const ended: vscode.Uri[] = [];
-    const load = async (uri: vscode.Uri, signal: AbortSignal): Promise<void> => {
-      const stream = await streams.open(uri, signal);
-      const had = stream.hasOlder;
-      const added = await stream.loadOlder(signal);
-      count += added;
-      total += stream.eventCount;
-      // The service signals the start of a stream only with an empty page.
-      if (added > 0) grown.push(uri);
-      else if (stream.hasOlder !== had) ended.push(uri);
-    };
-    try {
-      await withCancellableProgress(
-        vscode.l10n.t('Fetching older events of {0}', targetName(targets)),
-        (signal) => Promise.all(targets.map((uri) => load(uri, signal))),
-      );
-    } finally {
-      // Show what arrived, even if another stream failed.
-      for (const uri of ended) streams.notifyChanged(uri);
-      if (grown.length > 0) {
-        const affected = [...grown, ...new Set(grown.flatMap((uri) => decoded.ownViewsOf(uri)))];
-        await preserveScroll(affected, () => grown.forEach((uri) => streams.notifyChanged(uri)));
-      }
-    }
-    const isRange = targets.every((uri) => parseStreamUri(uri)?.range !== undefined);
-    const sentence =
-      count > 0
-        ? olderEventsMessage(count)
-        : isRange
-          ? vscode.l10n.t('This is a time range. Open another one for older events.')
-          : targets.length > 1
-            ? vscode.l10n.t('These are the whole streams, {0} events.', total)
-            : vscode.l10n.t('This is the whole stream, {0} events.', total);
-    vscode.window.setStatusBarMessage(`$(check) ${sentence}`, 8000);
+export const openOlderEvents: CommandFactory = (context) => async (target?: vscode.Uri) => {
+  const targets = findStreamUris(context.streams, target);
+  await context.streams.owners.during(targets, () => fetchOlderEvents(context, targets));
+};
+
+/**
+ * Prepends older events to streams, and then updates their documents once.
+ * @param needsMore asked after each page
+ */
+export async function fetchOlderEvents(
+  { decoded, streams }: CommandContext,
+  targets: readonly vscode.Uri[],
+  needsMore = (): Promise<boolean> => Promise.resolve(false),
+): Promise<void> {
+  let count = 0;
+  const grown = new Set<vscode.Uri>();
+  const load = async (uri: vscode.Uri, signal: AbortSignal): Promise<void> => {
+    const added = await (await streams.open(uri, signal)).loadOlder(signal);
+    count += added;
+    if (added > 0) grown.add(uri);
   };
+  try {
+    await withCancellableProgress(
+      vscode.l10n.t('Fetching older events of {0}', targetName(targets)),
+      async (signal) => {
+        do await Promise.all(targets.map((uri) => load(uri, signal)));
+        while (await needsMore());
+      },
+    );
+  } finally {
+    // Show what arrived, even after a failure. An empty page changes only the lenses: it marks the stream's start.
+    const affected = [...grown].flatMap((uri) => [uri, ...decoded.ownViewsOf(uri)]);
+    await preserveScroll(affected, () => targets.forEach((uri) => streams.notifyChanged(uri)));
+  }
+  const total = targets.reduce((sum, uri) => sum + (streams.get(uri)?.eventCount ?? 0), 0);
+  const isRange = targets.every((uri) => parseStreamUri(uri)?.range !== undefined);
+  const sentence =
+    count > 0
+      ? olderEventsMessage(count)
+      : isRange
+        ? vscode.l10n.t('This is a time range. Open another one for older events.')
+        : targets.length > 1
+          ? vscode.l10n.t('These are the whole streams, {0} events.', total)
+          : vscode.l10n.t('This is the whole stream, {0} events.', total);
+  vscode.window.setStatusBarMessage(`$(check) ${sentence}`, 8000);
+}
 
 function olderEventsMessage(count: number): string {
   return count === 1

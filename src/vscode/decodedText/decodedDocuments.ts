@@ -20,7 +20,11 @@ import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { reloadDelayMs, minReloadDelayMs, type BuildTime } from '../files/reloadDelay';
 import type { SourceLogs, SourceLog } from './sourceLogs';
 import { isDeleted, SourceWatch } from '../files/sourceWatch';
-import { parseStreamUri } from '../addresses/streamAddress';
+import type { DocumentOwners } from '../files/documentOwners';
+import { isCancellation } from '../platform/cancellation';
+import { getOrAdd } from '../../log/collections/maps';
+import { HumanError } from '../../sources/humanError';
+import { printable } from '../../log/text/printable';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { findOpenDocument, sameUri, textTabUris } from '../platform/openTexts';
 import { withListings } from '../../answers/input/namedLog';
@@ -70,6 +74,13 @@ export interface ExploredSources {
   readonly tailLimit: () => number;
 }
 
+/** What a view holds, from a read until its release. */
+interface Holding {
+  /** By source. */
+  readonly logs: Map<string, Promise<HeldLogs>>;
+  readonly released: AbortController;
+}
+
 /** A view that is being built. */
 interface PendingBuild extends ViewInput {
   readonly abort: AbortController;
@@ -89,8 +100,7 @@ export interface ColumnSetting {
 export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   private readonly documents = new Map<string, DecodedDocument>();
   private readonly pendingBuilds = new Map<string, PendingBuild>();
-  /** By view, then by source. */
-  private readonly held = new Map<string, Map<string, Promise<HeldLogs>>>();
+  private readonly holdings = new Map<string, Holding>();
   private readonly subscriptions: vscode.Disposable[] = [];
   /** Debounce timers, by log URI. */
   private readonly refreshTimers = new Map<string, NodeJS.Timeout>();
@@ -103,9 +113,10 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   readonly onDidChangeLog = this.logChanges.event;
   private readonly changes = new vscode.EventEmitter<vscode.Uri>();
   readonly onDidChange = this.changes.event;
+  readonly owners: DocumentOwners;
 
   constructor(
-    private readonly streams: StreamDocuments,
+    streams: StreamDocuments,
     private readonly sources: SourceLogs,
     private readonly explored: ExploredSources,
     private readonly columns: ColumnSetting,
@@ -113,6 +124,9 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     private readonly logError: (error: unknown) => void,
     private readonly listings?: Pick<LogListings, 'of' | 'onDidChange'>,
   ) {
+    this.owners = streams.owners;
+    const notifyOfLogs = (view: vscode.Uri): void =>
+      parseDecodedUri(view)?.sources.forEach((source) => this.logChanges.fire(source));
     const refreshAll = (): void => {
       for (const key of this.documents.keys()) this.changes.fire(vscode.Uri.parse(key, true));
     };
@@ -123,21 +137,22 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
       vscode.workspace.onDidChangeTextDocument(({ document }) => {
         this.refreshDebounced(document.uri);
       }),
-      vscode.workspace.onDidCloseTextDocument((document) => {
-        // A language change also fires close and open, although the document stays open.
-        if (document.isClosed) this.onClosed(document.uri);
+      this.owners.onDidOpen((uri) => {
+        this.watchSources();
+        notifyOfLogs(uri);
       }),
-      vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
-        // A restored tab that was never shown has no document, so no close event comes.
-        for (const uri of textTabUris(closed))
-          if (findOpenDocument(uri) === undefined) this.onClosed(uri);
-        for (const uri of textTabUris([...opened, ...closed])) {
-          // VS Code may keep a document for minutes after its tab closes, and a tail would keep
-          // polling.
-          if (!textTabUris().some((tab) => sameUri(tab, uri))) this.release(uri.toString());
-          else if (this.documents.has(uri.toString())) this.changes.fire(uri);
-          for (const source of parseDecodedUri(uri)?.sources ?? []) this.logChanges.fire(source);
-        }
+      this.owners.onDidClose((uri) => {
+        this.release(uri.toString());
+        this.pendingBuilds.get(uri.toString())?.abort.abort();
+        this.pendingBuilds.delete(uri.toString());
+        this.watchSources();
+        notifyOfLogs(uri);
+      }),
+      this.owners.onDidDrop((uri) => {
+        this.cursors.forget(uri);
+        this.documents.delete(uri.toString());
+        this.sources.forget(uri);
+        this.refreshedAt.delete(uri.toString());
       }),
     );
   }
@@ -185,8 +200,9 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     const document = findOpenDocument(uri);
     if (document === undefined) return now.view;
     if (now !== before) this.changes.fire(uri);
-    await waitForLineCount(document, now.view.lineCount);
-    return now.view;
+    const newest = (): DecodedView => this.get(uri) ?? now.view;
+    await waitForLineCount(document, () => newest().lineCount);
+    return newest();
   }
 
   /** The open views of this log alone. `MergedViewCursors` keeps the position in merged views. */
@@ -196,23 +212,63 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
 
   /** The open views that include a log. */
   private viewsOf(source: vscode.Uri): readonly vscode.Uri[] {
-    return [...this.documents.keys()]
-      .map((key) => vscode.Uri.parse(key, true))
-      .filter((uri) => parseDecodedUri(uri)?.sources.some((one) => sameUri(one, source)));
+    return this.listOpenViews().filter((uri) =>
+      sourceUrisOf(uri).some((one) => sameUri(one, source)),
+    );
   }
 
+  private listOpenViews(): readonly vscode.Uri[] {
+    return [...this.documents.keys()]
+      .map((key) => vscode.Uri.parse(key, true))
+      .filter((uri) => this.owners.has(uri));
+  }
+
+  /** A view without an owner gets its last text, or is built once, and holds nothing afterwards. */
   async read(uri: vscode.Uri): Promise<DecodedDocument | undefined> {
     const address = parseDecodedUri(uri);
     if (address === undefined) return undefined;
     const key = uri.toString();
+    if (!this.owners.has(uri) && this.documents.has(key)) return this.documents.get(key);
+    const holding = getOrAdd(this.holdings, key, () => ({
+      logs: new Map(),
+      released: new AbortController(),
+    }));
+    try {
+      return await this.update(uri, address, holding);
+    } catch (error) {
+      if (!holding.released.signal.aborted) {
+        // The next attempt must read again.
+        if (!this.documents.has(key)) this.release(key, error);
+        throw error;
+      }
+      // It was closed meanwhile, and perhaps opened again.
+      const reason: unknown = holding.released.signal.reason;
+      if (!isCancellation(reason) || !(this.owners.has(uri) || this.documents.has(key)))
+        throw reason;
+      return await this.read(uri);
+    } finally {
+      if (!this.owners.has(uri) && this.holdings.get(key) === holding) this.release(key);
+    }
+  }
+
+  private async update(
+    uri: vscode.Uri,
+    address: DecodedAddress,
+    holding: Holding,
+  ): Promise<DecodedDocument> {
+    const key = uri.toString();
     const since = this.nowMs();
-    const logs = await this.openSources(uri, address);
+    const logs = await this.openSources(uri, address, holding).catch((error: unknown) =>
+      this.keepLogs(uri, error),
+    );
     const [held] = await this.listHeld(uri);
     const input = {
       logs,
       incidentSearch: await held?.findIncidents(),
       columns: this.columns.value,
     };
+    // Released logs may be only half read.
+    holding.released.signal.throwIfAborted();
     const known = this.documents.get(key);
     if (known !== undefined && isBuiltFrom(known, input)) return known;
     const pending = this.pendingBuilds.get(key);
@@ -228,8 +284,11 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   private async openSources(
     uri: vscode.Uri,
     { sources, search }: DecodedAddress,
+    holding: Holding,
   ): Promise<readonly SourceLog[]> {
-    const opened = await Promise.all(sources.map((source) => this.open(uri, source, search)));
+    const opened = await Promise.all(
+      sources.map((source) => this.open(uri, source, search, holding)),
+    );
     if (opened.length < 2) return opened.flat();
     const names = distinctNames(sources);
     return opened.flatMap((logs, index) =>
@@ -243,38 +302,40 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     view: vscode.Uri,
     source: vscode.Uri,
     search: string,
+    { logs, released }: Holding,
   ): Promise<readonly SourceLog[]> {
     const shown = this.logsOf(view).filter((log) => sameUri(log.source, source));
     if (shown.length > 0 && isDeleted(source))
       return shown.map((log) => ({ ...log, missing: deletedFileSentence(source.fsPath) }));
-    const isHeld =
-      source.scheme === explorerScheme ||
-      this.held.get(view.toString())?.has(source.toString()) === true;
+    const isHeld = source.scheme === explorerScheme || logs.has(source.toString());
     const log = isHeld ? undefined : await this.sources.open(source);
     if (log !== undefined) return [withListings(log, this.listings?.of(source) ?? [])];
-    const ofView = this.held.get(view.toString()) ?? new Map<string, Promise<HeldLogs>>();
+    released.signal.throwIfAborted();
     const changed = (): void => this.refreshGrown(source);
-    const held =
-      ofView.get(source.toString()) ??
-      this.explored.hold({ source, search, isTail: view.scheme === tailScheme, changed });
-    this.held.set(view.toString(), ofView.set(source.toString(), held));
-    try {
-      return await (await held).logs();
-    } catch (error) {
-      this.release(view.toString()); // so that a retry reads again
-      throw error;
-    }
+    const held = getOrAdd(logs, source.toString(), () =>
+      this.explored.hold({ source, search, isTail: view.scheme === tailScheme, changed }),
+    );
+    return (await held).logs();
+  }
+
+  /** The logs of a view's last text, with the reason why they could not be read again. */
+  private keepLogs(view: vscode.Uri, error: unknown): readonly SourceLog[] {
+    if (!(error instanceof HumanError) || !this.documents.has(view.toString())) throw error;
+    const missing = vscode.l10n.t('Not up to date. {0}', printable(error.message, 1024));
+    return this.logsOf(view).map((log) => ({ ...log, missing }));
   }
 
   private listHeld(view: vscode.Uri): Promise<readonly HeldLogs[]> {
-    return Promise.all([...(this.held.get(view.toString())?.values() ?? [])]);
+    return Promise.all([...(this.holdings.get(view.toString())?.logs.values() ?? [])]);
   }
 
-  private release(view: string): void {
-    for (const held of this.held.get(view)?.values() ?? []) {
+  /** @param failure what reads that are under way throw, instead of starting again */
+  private release(view: string, failure?: unknown): void {
+    const holding = this.holdings.get(view);
+    this.holdings.delete(view);
+    holding?.released.abort(failure);
+    for (const held of holding?.logs.values() ?? [])
       held.then((logs) => logs.dispose()).catch(this.logError);
-    }
-    this.held.delete(view);
   }
 
   private startBuild(
@@ -325,7 +386,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   dispose(): void {
     for (const timer of this.refreshTimers.values()) clearTimeout(timer);
     this.refreshTimers.clear();
-    for (const view of this.held.keys()) this.release(view);
+    for (const view of this.holdings.keys()) this.release(view);
     for (const { abort } of this.pendingBuilds.values()) abort.abort();
     vscode.Disposable.from(
       ...this.subscriptions,
@@ -363,29 +424,11 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   }
 
   private watchSources(): void {
-    this.watch.watch(
-      [...this.documents.keys()].flatMap((key) => sourceUrisOf(vscode.Uri.parse(key, true))),
-    );
+    this.watch.watch(this.listOpenViews().flatMap(sourceUrisOf));
   }
 
   private refresh(source: vscode.Uri): void {
     for (const uri of this.viewsOf(source)) this.changes.fire(uri);
-  }
-
-  /** Releases logs that no tab shows. The raw and decoded tabs of a stream share one fetch. */
-  private onClosed(uri: vscode.Uri): void {
-    this.cursors.forget(uri);
-    this.release(uri.toString());
-    if (this.documents.delete(uri.toString())) this.watchSources();
-    const documents = vscode.workspace.textDocuments.filter(({ isClosed }) => !isClosed);
-    const open = [...documents.map((document) => document.uri), ...textTabUris()];
-    const inUse = new Set(open.flatMap((one) => sourceUrisOf(one).map(String)));
-    for (const source of sourceUrisOf(uri)) {
-      if (inUse.has(source.toString())) continue;
-      this.sources.forget(source);
-      this.refreshedAt.delete(source.toString());
-      if (parseStreamUri(source) !== undefined) this.streams.forget(source);
-    }
   }
 }
 

@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
 import { HumanError } from '../../sources/humanError';
+import { isCancellation } from '../platform/cancellation';
 import { offerRemedy } from '../ui/remedies';
+import type { DocumentOwners } from './documentOwners';
 
 /** Supplies the content of a scheme's files. */
 export interface VirtualFileSource {
@@ -8,6 +10,8 @@ export interface VirtualFileSource {
   read(uri: vscode.Uri): Promise<VirtualFile | undefined>;
   /** Fires with a file that editors should read again. */
   readonly onDidChange?: vscode.Event<vscode.Uri>;
+  /** For files that change by themselves. VS Code hears of that only while they have an owner. */
+  readonly owners?: Pick<DocumentOwners, 'has' | 'onDidOpen'>;
 }
 
 export interface VirtualFile {
@@ -95,13 +99,14 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     return size;
   }
 
-  private follow(contents: VirtualFileSource): vscode.Disposable {
+  private follow({ onDidChange, owners }: VirtualFileSource): vscode.Disposable {
     const changed = (uri: vscode.Uri): void => {
-      if (uri.scheme === this.scheme)
+      // VS Code would read the document of a closed tab again too.
+      if (uri.scheme === this.scheme && owners?.has(uri) !== false)
         this.changes.fire([{ type: vscode.FileChangeType.Changed, uri }]);
     };
     return vscode.Disposable.from(
-      ...(contents.onDidChange ? [contents.onDidChange(changed)] : []),
+      ...[onDidChange, owners?.onDidOpen].flatMap((event) => event?.(changed) ?? []),
       // Revealing a tab and a change event can start two concurrent reads. If the older text
       // arrives first, VS Code drops the newer one. So announce a change again after every update;
       // if the text is current, that costs only a `stat`.
@@ -117,6 +122,7 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
     try {
       return await contents.read(uri);
     } catch (error) {
+      if (isCancellation(error)) throw vscode.FileSystemError.Unavailable(uri);
       this.logError(error);
       if (!(error instanceof HumanError)) throw error;
       offerRemedy(error);

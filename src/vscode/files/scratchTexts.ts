@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { safeFileName } from '../../log/text/printable';
-import { allTabs, sameUri } from '../platform/openTexts';
+import { allTabs, sameUri, textUrisOf } from '../platform/openTexts';
 import { scratchPrefix } from '../addresses/schemes';
 
 /**
@@ -19,16 +19,11 @@ export async function writeScratchFile(
   const folder = await mkdtemp(join(tmpdir(), scratchPrefix)); // only this user can read it
   const uri = vscode.Uri.file(join(folder, safeFileName(name)));
   await writeFile(uri.fsPath, text);
-  const shows = (tab: vscode.Tab): boolean => urisOf(tab).some((one) => sameUri(one, uri));
+  const shows = (tab: vscode.Tab): boolean => textUrisOf(tab).some((one) => sameUri(one, uri));
   const closing = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
     if (!closed.some(shows) || allTabs().some(shows)) return;
     closing.dispose();
     rm(folder, { recursive: true, force: true, maxRetries: 3 }).catch(logError);
   });
   return uri;
-}
-
-function urisOf({ input }: vscode.Tab): readonly vscode.Uri[] {
-  if (input instanceof vscode.TabInputTextDiff) return [input.original, input.modified];
-  return input instanceof vscode.TabInputText ? [input.uri] : [];
 }

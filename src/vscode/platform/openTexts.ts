@@ -13,6 +13,12 @@ export function textTabUris(tabs = allTabs()): readonly vscode.Uri[] {
   return tabs.flatMap(({ input }) => (input instanceof vscode.TabInputText ? input.uri : []));
 }
 
+/** The texts that a tab shows: its own, or both sides of a comparison. */
+export function textUrisOf({ input }: vscode.Tab): readonly vscode.Uri[] {
+  if (input instanceof vscode.TabInputTextDiff) return [input.original, input.modified];
+  return input instanceof vscode.TabInputText ? [input.uri] : [];
+}
+
 /** The active tab's URI, even if VS Code failed to open it and there is no editor. */
 export function activeTabUri(): vscode.Uri | undefined {
   const input = vscode.window.tabGroups.activeTabGroup.activeTab?.input;

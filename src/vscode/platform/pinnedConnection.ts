@@ -13,9 +13,14 @@ export class PinnedConnection {
   /** The source of those settings, for a caller that can do without. */
   opened: LogSource | undefined;
 
+  /** @param changeNotice says that the settings have changed, and how this kind of tab gets the new ones */
   constructor(
     private readonly name: string,
     private readonly connections: Pick<Connections, 'byName' | 'source'>,
+    private readonly changeNotice = l10n.t(
+      'The connection "{0}" has changed, so these events are no longer updated. Open the log again to use the new settings.',
+      printable(name, 64),
+    ),
   ) {
     this.settings = connections.byName(name);
     if (this.settings !== undefined) this.opened = connections.source(name);
@@ -23,6 +28,13 @@ export class PinnedConnection {
 
   /** @throws HumanError if there has never been such a connection */
   readonly source = (): LogSource => (this.opened ??= this.connections.source(this.name));
+
+  /** @throws HumanError if there is an `obstacle` */
+  readonly checkedSource = (): LogSource => {
+    const { obstacle } = this;
+    if (obstacle !== undefined) throw obstacle;
+    return this.source();
+  };
 
   /** Whether the name now stands for other settings. */
   get isOutdated(): boolean {
@@ -38,10 +50,7 @@ export class PinnedConnection {
       return asHumanError(error);
     }
     if (!this.isOutdated) return undefined;
-    const message = l10n.t(
-      'The connection "{0}" has changed, so these events are no longer updated. Open the log again to use the new settings.',
-      printable(this.name, 64),
-    );
-    return new HumanError(message, undefined, { summary: { cause: l10n.t('Connection changed') } });
+    const summary = { cause: l10n.t('Connection changed') };
+    return new HumanError(this.changeNotice, undefined, { summary });
   }
 }

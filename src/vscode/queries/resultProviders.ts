@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { emptyCell } from '../../log/export/decodedCell';
 import { colourLegend } from '../editor/colours/viewportColours';
 import type { ResultDocuments } from './resultDocuments';
+import { countLineBreaks } from '../streams/editorPositions';
 import { locateRowEvent, type RowSources } from './rowEvents';
 import { splitTableLine } from '../../log/text/tableCells';
 
@@ -57,7 +58,9 @@ export class ResultDefinitions implements vscode.DefinitionProvider {
       const location = await locateRowEvent(this.sources, row, abort.signal);
       if (location === undefined) return [];
       const originSelectionRange = document.lineAt(line).range;
-      return [{ targetUri: location.uri, targetRange: location.range, originSelectionRange }];
+      const targetLine = countLineBreaks(location.text.slice(0, location.offset));
+      const targetRange = new vscode.Range(targetLine, 0, targetLine, 0);
+      return [{ targetUri: location.uri, targetRange, originSelectionRange }];
     } catch (error) {
       if (token.isCancellationRequested) return [];
       throw error;

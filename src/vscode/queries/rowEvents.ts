@@ -1,4 +1,4 @@
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { eventGoneError } from '../streams/fetchedLog';
 import { streamUri } from '../addresses/streamAddress';
 import type { FindSource, StreamDocuments } from '../streams/streamDocuments';
@@ -11,6 +11,14 @@ export interface RowSources {
   readonly streams: StreamDocuments;
 }
 
+/** Where an event begins in the text of its stream. */
+export interface EventLocation {
+  readonly uri: vscode.Uri;
+  readonly text: string;
+  /** In UTF-16 code units. */
+  readonly offset: number;
+}
+
 /**
  * Locates the event behind a result row in its stream, and fetches the events around it.
  * @returns undefined for an aggregated row
@@ -19,7 +27,7 @@ export async function locateRowEvent(
   { sourceOf, streams }: RowSources,
   { result, index }: ResultRow,
   signal: AbortSignal,
-): Promise<vscode.Location | undefined> {
+): Promise<EventLocation | undefined> {
   const { query, table } = result;
   const pointer = table.pointers[index];
   const insights = sourceOf(query.connection).insights;
@@ -35,8 +43,7 @@ export async function locateRowEvent(
     range: rangeAround(event.timestamp),
   });
   const { text, missing } = await streams.openWith(uri, event.message, signal);
-  const at = text.indexOf(event.message);
-  if (at < 0) throw eventGoneError(missing);
-  const line = text.slice(0, at).split('\n').length - 1;
-  return new vscode.Location(uri, new vscode.Position(line, 0));
+  const offset = text.indexOf(event.message);
+  if (offset < 0) throw eventGoneError(missing);
+  return { uri, text, offset };
 }

@@ -1,8 +1,11 @@
 import * as vscode from 'vscode';
 import { waitFor } from '../platform/openTexts';
 
-/** How long to wait for an editor to show new text. */
-const timeoutMs = 5000;
+/** How long to wait for an editor to show new text, which may turn out to be the same. */
+const changeTimeoutMs = 5000;
+
+/** How long to wait for a text that is known to differ. Megabytes take long on a busy machine. */
+const catchUpTimeoutMs = 30_000;
 
 /**
  * Keeps the same lines on screen while text is prepended. Otherwise an editor scrolled to the top
@@ -71,27 +74,39 @@ export async function keepTextInSight(
   for (const { editor, bottom } of shown) {
     const last = countLines(editor.document.uri);
     if (last >= bottom) continue;
-    await waitForLineCount(editor.document, last);
+    await waitForLineCount(editor.document, () => countLines(editor.document.uri));
     editor.revealRange(new vscode.Range(last, 0, last, 0), vscode.TextEditorRevealType.InCenter);
   }
 }
 
 /**
  * Waits for a document to catch up with its file, so that their line numbers agree.
- * @param lineCount excludes the empty line after the final newline
+ * @param countLines those of the file, without the empty line after the final newline
+ * @returns whether it has caught up
  */
 export async function waitForLineCount(
   document: vscode.TextDocument,
-  lineCount: number,
-): Promise<void> {
-  if (document.lineCount !== lineCount + 1) await waitForChange(document);
+  countLines: () => number,
+): Promise<boolean> {
+  const isCurrent = (): boolean => document.lineCount === countLines() + 1;
+  if (!isCurrent())
+    await waitFor(
+      vscode.workspace.onDidChangeTextDocument,
+      catchUpTimeoutMs,
+      (event) => event.document === document && isCurrent(),
+    );
+  return isCurrent();
 }
 
-/** Waits for the next change, with a timeout because the text may turn out to be the same. */
+/** Counts line breaks as the editor does. */
+export function countLineBreaks(text = ''): number {
+  return text.match(/\r\n?|\n/g)?.length ?? 0;
+}
+
 function waitForChange(document: vscode.TextDocument): Promise<void> {
   return waitFor(
     vscode.workspace.onDidChangeTextDocument,
-    timeoutMs,
+    changeTimeoutMs,
     (event) => event.document === document && event.contentChanges.length > 0,
   );
 }

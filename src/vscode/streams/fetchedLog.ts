@@ -22,15 +22,14 @@ export abstract class FetchedLog {
   failure: HumanError | undefined;
   /** When the text last changed, in Unix ms. */
   changedMs = 0;
-  /** Where the text came from; undefined before the first fetch. */
-  protected origin: LogSource | undefined;
   private loading: Promise<unknown> = Promise.resolve();
   private loaded = false;
+  private fetches = new AbortController();
 
-  /** @param currentSource resolves the connection on demand */
+  /** @param source throws a `HumanError` while the connection has other settings, because events of two accounts must not mix */
   constructor(
     readonly address: StreamAddress,
-    private readonly currentSource: () => LogSource,
+    protected readonly source: () => LogSource,
     protected readonly store: StreamStore,
     protected readonly nowMs: () => number,
   ) {}
@@ -48,7 +47,7 @@ export abstract class FetchedLog {
     return this.failure !== undefined || this.missing !== undefined;
   }
 
-  /** Whether the connection was edited or removed since the fetch. */
+  /** Whether the connection was edited or removed since the log was opened. */
   get isOutdated(): boolean {
     return this.connectionError !== undefined;
   }
@@ -62,21 +61,30 @@ export abstract class FetchedLog {
   /** Why its connection may no longer be asked about these events. */
   get connectionError(): HumanError | undefined {
     try {
-      if (this.origin === undefined || this.origin === this.currentSource()) return undefined;
+      this.source();
+      return undefined;
     } catch (error) {
       return asHumanError(error);
     }
-    return new HumanError(
-      l10n.t('The connection has changed. Run Reload Stream to use its new settings.'),
-    );
   }
 
   /** Does the initial fetch. Later calls wait for the same one. */
-  async load(signal?: AbortSignal, extent: FirstExtent = 'restored'): Promise<void> {
-    await this.enqueue(async () => {
+  async load(cancelled?: AbortSignal, extent: FirstExtent = 'restored'): Promise<void> {
+    await this.enqueue(cancelled, async (signal) => {
       if (!this.loaded) await this.loadFirst(signal, extent);
       this.loaded = true;
     });
+  }
+
+  /** Ends the fetches that are running or waiting. Later ones are not affected. */
+  stopFetching(): void {
+    this.fetches.abort();
+    this.fetches = new AbortController();
+  }
+
+  /** The signal for a fetch that begins now, which `stopFetching` aborts too. */
+  fetchSignal(cancelled: AbortSignal | undefined): AbortSignal {
+    return AbortSignal.any([this.fetches.signal].concat(cancelled ?? []));
   }
 
   /** @returns the number of events prepended */
@@ -89,30 +97,27 @@ export abstract class FetchedLog {
    */
   abstract fetchAgain(part: MsRange, signal?: AbortSignal): Promise<number>;
   /**
-   * Call when its last tab closes. The next window will not restore it, even if a fetch is still
+   * Call when it is dropped. The next window will not restore it, even if a fetch is still
    * running.
    */
   abstract close(): void;
-  protected abstract loadFirst(
-    signal: AbortSignal | undefined,
-    extent: FirstExtent,
-  ): Promise<unknown>;
-
-  /** @throws HumanError if the connection has changed, because events of two accounts must not mix */
-  protected source(): LogSource {
-    const error = this.loaded ? this.connectionError : undefined;
-    if (error !== undefined) throw error;
-    return (this.origin = this.currentSource());
-  }
+  protected abstract loadFirst(signal: AbortSignal, extent: FirstExtent): Promise<unknown>;
 
   /**
    * Serialises fetches so that no page is requested twice.
    * @returns the number of new events
    */
-  protected enqueue(fetch: () => Promise<unknown>): Promise<number> {
+  protected enqueue(
+    cancelled: AbortSignal | undefined,
+    fetch: (signal: AbortSignal) => Promise<unknown>,
+  ): Promise<number> {
+    const stopped = this.fetches.signal;
+    const signal = this.fetchSignal(cancelled);
     const turn = this.loading.then(async () => {
       const before = this.eventCount;
-      await fetch();
+      stopped.throwIfAborted();
+      // An aborted time range resolves with the part that it has.
+      await fetch(signal).finally(() => stopped.throwIfAborted());
       return this.eventCount - before;
     });
     this.loading = turn.catch(() => undefined); // the caller sees the error; the queue continues
@@ -123,18 +128,9 @@ export abstract class FetchedLog {
    * Reads a time range. Cached events are not refetched.
    * @param again the part to refetch even so
    */
-  protected readRange(
-    range: MsRange,
-    signal: AbortSignal | undefined,
-    again?: MsRange,
-  ): Promise<RangeRead> {
-    const asked = {
-      source: this.source(),
-      stream: this.stream,
-      range,
-      ...(again && { again }),
-      ...(signal && { signal }),
-    };
+  protected readRange(range: MsRange, signal: AbortSignal, again?: MsRange): Promise<RangeRead> {
+    const { source, stream } = this;
+    const asked = { source: source(), stream, range, signal, ...(again && { again }) };
     return this.store.read(this.address.connection, asked);
   }
 

@@ -46,15 +46,15 @@ export class FetchedStream extends FetchedLog {
   }
 
   /** Fetches the newest page, or restores what the previous window showed plus newer events. */
-  protected async loadFirst(signal: AbortSignal | undefined, extent: FirstExtent): Promise<void> {
+  protected async loadFirst(signal: AbortSignal, extent: FirstExtent): Promise<void> {
     const loadedFrom = extent === 'newest' ? undefined : this.store.extents.fromMs(this.address);
     const read = loadedFrom === undefined ? undefined : await this.restore(loadedFrom, signal);
     if (read === undefined || !canShow(read)) await this.addPage(signal);
   }
 
   /** Fetches the previous page, unless the start of the stream is already loaded. */
-  loadOlder(signal?: AbortSignal): Promise<number> {
-    return this.enqueue(async () => {
+  loadOlder(cancelled?: AbortSignal): Promise<number> {
+    return this.enqueue(cancelled, async (signal) => {
       if (this.hasOlder) await this.addPage(signal);
     });
   }
@@ -64,8 +64,8 @@ export class FetchedStream extends FetchedLog {
    * no token can expire and events up to a minute late are inserted in order. Pages fetched before
    * a failure are kept.
    */
-  loadNewer(signal?: AbortSignal): Promise<number> {
-    return this.enqueue(async () => {
+  loadNewer(cancelled?: AbortSignal): Promise<number> {
+    return this.enqueue(cancelled, async (signal) => {
       if (this.missing !== undefined) {
         await this.restore(this.loadedFrom, signal);
         return;
@@ -79,14 +79,14 @@ export class FetchedStream extends FetchedLog {
         const fresh = add(page.events);
         if (fresh > 0) this.touch();
         this.cachePage(gap, 'low', page, readAt);
-        if (catchingUp.isDone(page.events, fresh, this.origin?.clockAhead)) break;
+        if (catchingUp.isDone(page.events, fresh, this.source().clockAhead)) break;
         readAt = this.nowMs();
       }
     });
   }
 
-  fetchAgain(part: MsRange, signal?: AbortSignal): Promise<number> {
-    return this.enqueue(async () => {
+  fetchAgain(part: MsRange, cancelled?: AbortSignal): Promise<number> {
+    return this.enqueue(cancelled, async (signal) => {
       const read = await this.restore(this.loadedFrom, signal, part);
       if (read.failure !== undefined) throw read.failure;
       if (read.isTooLong) {
@@ -105,13 +105,9 @@ export class FetchedStream extends FetchedLog {
   }
 
   /** Loads the stream from a given time, unless the result is empty or too large (`canShow`). */
-  private async restore(
-    from: number,
-    signal: AbortSignal | undefined,
-    again?: MsRange,
-  ): Promise<RangeRead> {
+  private async restore(from: number, signal: AbortSignal, again?: MsRange): Promise<RangeRead> {
     const read = await this.readRange({ from, to: endOfTimeMs }, signal, again);
-    signal?.throwIfAborted();
+    signal.throwIfAborted();
     if (!canShow(read)) return read;
     const { events, unread } = read;
     this.fetched = new StreamText();
@@ -124,7 +120,7 @@ export class FetchedStream extends FetchedLog {
   }
 
   /** Prepends the next older page that has events, if any. */
-  private async addPage(signal: AbortSignal | undefined): Promise<void> {
+  private async addPage(signal: AbortSignal): Promise<void> {
     try {
       await this.addFrom(this.olderToken, signal);
     } catch (error) {
@@ -136,7 +132,7 @@ export class FetchedStream extends FetchedLog {
     if (this.isOpen) this.store.extents.remember(this.address, this.loadedFrom);
   }
 
-  private async addFrom(token: string | undefined, signal: AbortSignal | undefined): Promise<void> {
+  private async addFrom(token: string | undefined, signal: AbortSignal): Promise<void> {
     const gap = this.olderGap;
     const byTime = token === undefined;
     const begin = byTime ? { range: { from: 0, to: gap.to } } : { from: token };
@@ -162,20 +158,24 @@ export class FetchedStream extends FetchedLog {
     const kept = { stream: this.stream, ...taken, readAtMs: this.serviceTime(readAt) };
     this.store.cachePage(this.address.connection, {
       ...kept,
-      source: this.origin ?? this.source(),
+      source: this.source(),
     });
   }
 
   /** @param time local clock, Unix ms */
   private serviceTime(time: number): number {
-    return time + (this.origin?.clockAhead ?? 0);
+    return time + (this.source().clockAhead ?? 0);
   }
 
-  private pages(
+  private async *pages(
     options: Omit<StreamReadOptions, 'signal'>,
-    signal: AbortSignal | undefined,
+    signal: AbortSignal,
   ): AsyncIterable<EventPage> {
-    return this.source().read(this.stream, { ...options, ...(signal !== undefined && { signal }) });
+    for await (const page of this.source().read(this.stream, { ...options, signal })) {
+      // Throws if the connection was edited meanwhile. The cache would file the page under its new settings.
+      this.source();
+      yield page;
+    }
   }
 
   /** The start of what is shown, in Unix ms. The boundary millisecond may be only partly cached. */

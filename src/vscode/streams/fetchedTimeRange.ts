@@ -23,12 +23,12 @@ export class FetchedTimeRange extends FetchedLog {
   }
 
   /** Retries what is missing and picks up late events. */
-  loadNewer(signal?: AbortSignal): Promise<number> {
-    return this.enqueue(() => this.read(signal));
+  loadNewer(cancelled?: AbortSignal): Promise<number> {
+    return this.enqueue(cancelled, (signal) => this.read(signal));
   }
 
-  fetchAgain(part: MsRange, signal?: AbortSignal): Promise<number> {
-    return this.enqueue(async () => {
+  fetchAgain(part: MsRange, cancelled?: AbortSignal): Promise<number> {
+    return this.enqueue(cancelled, async (signal) => {
       const before = this.eventCount;
       const { failure, isTooLong } = await this.read(signal, part);
       if (failure !== undefined) throw failure;
@@ -46,7 +46,7 @@ export class FetchedTimeRange extends FetchedLog {
     // Nothing to forget: a range is restored from its URI alone.
   }
 
-  protected loadFirst(signal: AbortSignal | undefined): Promise<unknown> {
+  protected loadFirst(signal: AbortSignal): Promise<unknown> {
     return this.read(signal);
   }
 
@@ -54,7 +54,7 @@ export class FetchedTimeRange extends FetchedLog {
     return this.address.range ?? allTime;
   }
 
-  private async read(signal: AbortSignal | undefined, again?: MsRange): Promise<RangeRead> {
+  private async read(signal: AbortSignal, again?: MsRange): Promise<RangeRead> {
     const read = await this.readRange(this.range, signal, again);
     const { events, unread } = read;
     // Show the error rather than an empty document.

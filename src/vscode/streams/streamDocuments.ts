@@ -1,13 +1,15 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
+import type { Connections } from '../../sources/connections/connections';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import type { LogSource } from '../../sources/model/logSource';
 import type { FetchedLog } from './fetchedLog';
 import { FetchedTimeRange } from './fetchedTimeRange';
 import { FetchedStream } from './fetchedStream';
 import type { VirtualFile, VirtualFileSource } from '../files/readonlyFiles';
-import { sourceUrisOf } from '../addresses/decodedAddress';
-import { sameUri, textTabUris } from '../platform/openTexts';
+import { DocumentOwners } from '../files/documentOwners';
+import { isCancellation } from '../platform/cancellation';
+import { PinnedConnection } from '../platform/pinnedConnection';
 import { parseStreamUri, type StreamAddress } from '../addresses/streamAddress';
 import type { StreamStore } from './streamStore';
 import { getOrAdd } from '../../log/collections/maps';
@@ -21,18 +23,35 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<vscode.Uri>();
   /** Fires when a stream's text or fetch state changes. */
   readonly onDidChange = this.changes.event;
-  /** The streams whose last tab has closed. VS Code may keep their documents for minutes, and show them again. */
+  /** Shared with the decoded views, which own the streams that they show. */
+  readonly owners = new DocumentOwners();
+  /** The streams that have been without an owner since their last fetch. VS Code may show their documents again. */
   private readonly closed = new WeakSet<FetchedLog>();
-  private readonly subscription = vscode.window.tabGroups.onDidChangeTabs((change) =>
-    this.onTabsChanged(change),
-  );
 
   constructor(
-    private readonly access: { readonly sourceOf: FindSource; readonly allowPrompts: () => void },
+    private readonly access: {
+      readonly connections: Connections;
+      readonly allowPrompts: () => void;
+    },
     private readonly store: StreamStore,
     private readonly nowMs: () => number,
     private readonly logError: (error: unknown) => void,
-  ) {}
+  ) {
+    this.owners.onDidOpen((uri) => {
+      const stream = this.streams.get(uri.toString());
+      if (stream?.isLoaded === true && this.closed.has(stream)) this.fetchForTab(uri);
+    });
+    this.owners.onDidClose((uri) => {
+      const stream = this.streams.get(uri.toString());
+      stream?.stopFetching();
+      if (stream?.isLoaded === true) this.closed.add(stream);
+    });
+    this.owners.onDidDrop((uri) => {
+      // A restored tab that was never shown has no stream yet, but a remembered extent.
+      this.get(uri)?.close();
+      this.streams.delete(uri.toString());
+    });
+  }
 
   /** The stream or range for a URI, fetched or not; undefined for other URIs. */
   get(uri: vscode.Uri): FetchedLog | undefined {
@@ -43,7 +62,8 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   /** Fetches a stream's newest events, or a whole range, unless already loaded. */
   async open(uri: vscode.Uri, signal?: AbortSignal): Promise<FetchedLog> {
     const stream = this.require(uri);
-    if (stream.isOutdated && !isShown(uri)) return this.reload(uri, signal);
+    if (stream.isLoaded && stream.isOutdated && !this.owners.isShown(uri))
+      return this.reload(uri, signal);
     // The user may have clicked Try Again on a tab that VS Code could not open.
     if (!stream.isLoaded) this.access.allowPrompts();
     await stream.load(signal);
@@ -61,9 +81,9 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
    * Brings a stream up to date. If its connection has changed, that replaces its events.
    * @returns the number of new events
    */
-  async fetchNewer(uri: vscode.Uri, signal?: AbortSignal): Promise<number> {
-    if (this.require(uri).isOutdated) return (await this.reload(uri, signal)).eventCount;
-    return this.update(uri, signal, async (stream) => {
+  async fetchNewer(uri: vscode.Uri, cancelled?: AbortSignal): Promise<number> {
+    if (this.require(uri).isOutdated) return (await this.reload(uri, cancelled)).eventCount;
+    return this.update(uri, cancelled, async (stream, signal) => {
       if (stream.isLoaded) return stream.loadNewer(signal);
       await stream.load(signal);
       return stream.eventCount;
@@ -71,12 +91,12 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   }
 
   /** Replaces a stream with its newest events, once those have arrived. */
-  reload(uri: vscode.Uri, signal?: AbortSignal): Promise<FetchedLog> {
-    return this.update(uri, signal, async ({ address }) => {
+  reload(uri: vscode.Uri, cancelled?: AbortSignal): Promise<FetchedLog> {
+    return this.update(uri, cancelled, async ({ address }, signal) => {
       const replacement = this.create(address);
       await replacement.load(signal, 'newest');
       // A cancelled time range resolves with the part that it has.
-      signal?.throwIfAborted();
+      signal.throwIfAborted();
       this.streams.set(uri.toString(), replacement);
       return replacement;
     });
@@ -84,10 +104,9 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
 
   /** Repeats the failed fetches of a connection's open streams. */
   retryFailed(connection: string): void {
-    for (const uri of shownLogUris()) {
-      const stream = this.streams.get(uri.toString());
-      if (stream?.address.connection !== connection || stream.isOutdated) continue;
-      if (stream.hasFailed) this.fetchNewer(uri).catch(this.logError);
+    for (const [key, { address, hasFailed, isOutdated }] of this.streams) {
+      if (address.connection === connection && hasFailed && !isOutdated)
+        this.fetchForTab(vscode.Uri.parse(key, true));
     }
   }
 
@@ -96,39 +115,40 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     this.changes.fire(uri);
   }
 
-  /** A stream whose connection was edited or removed keeps its text, with a notice, only while a tab shows it. */
+  /** A stream keeps its text, and has a notice while its connection is edited or removed. */
   connectionsChanged(): void {
-    for (const [key, stream] of [...this.streams]) {
-      if (stream.isLoaded && !stream.isOutdated) continue;
-      const uri = vscode.Uri.parse(key, true);
-      if (!stream.isLoaded || !isShown(uri)) this.forget(uri);
-      this.notifyChanged(uri);
+    for (const [key, { isLoaded, isOutdated }] of [...this.streams]) {
+      if (!isLoaded && isOutdated) this.streams.delete(key);
+      this.notifyChanged(vscode.Uri.parse(key, true));
     }
   }
 
-  /** Drops a closed stream, even one that this window never loaded. Reopening it fetches it again. */
-  forget(uri: vscode.Uri): void {
-    this.get(uri)?.close();
-    this.streams.delete(uri.toString());
-  }
-
+  /** Fetches only if there is no text yet. */
   async read(uri: vscode.Uri): Promise<VirtualFile | undefined> {
-    if (parseStreamUri(uri) === undefined) return undefined;
-    return this.open(uri);
+    const stream = this.get(uri);
+    return stream?.isLoaded === false ? this.open(uri) : stream;
   }
 
   dispose(): void {
-    vscode.Disposable.from(this.subscription, this.changes).dispose();
+    vscode.Disposable.from(this.owners, this.changes).dispose();
+  }
+
+  /** Brings a stream up to date in the background, if a tab shows it. */
+  private fetchForTab(uri: vscode.Uri): void {
+    if (!this.owners.isShown(uri)) return;
+    this.fetchNewer(uri).catch((error: unknown) => {
+      if (!isCancellation(error)) this.logError(error);
+    });
   }
 
   private create(address: StreamAddress): FetchedLog {
     const Fetched = address.range === undefined ? FetchedStream : FetchedTimeRange;
-    return new Fetched(
-      address,
-      () => this.access.sourceOf(address.connection),
-      this.store,
-      this.nowMs,
+    const { checkedSource } = new PinnedConnection(
+      address.connection,
+      this.access.connections,
+      l10n.t('The connection has changed. Run Reload Stream to use its new settings.'),
     );
+    return new Fetched(address, checkedSource, this.store, this.nowMs);
   }
 
   private require(uri: vscode.Uri): FetchedLog {
@@ -140,39 +160,24 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   /** Runs a fetch, and shows in the stream's editors what has arrived and whether it failed. */
   private async update<Result>(
     uri: vscode.Uri,
-    signal: AbortSignal | undefined,
-    fetch: (stream: FetchedLog) => Promise<Result>,
+    cancelled: AbortSignal | undefined,
+    fetch: (stream: FetchedLog, signal: AbortSignal) => Promise<Result>,
   ): Promise<Result> {
     const stream = this.require(uri);
-    const { failure } = stream;
+    const signal = stream.fetchSignal(cancelled);
+    const { failure, isOutdated } = stream;
     stream.failure = undefined;
     this.closed.delete(stream);
     try {
-      return await fetch(stream);
+      return await fetch(stream, signal);
     } catch (error) {
-      if (stream.isLoaded)
-        stream.failure = signal?.aborted === true ? failure : asHumanError(error);
+      // What went wrong with other settings does not hold once their edit is undone.
+      const isOwn = !signal.aborted && !isOutdated && !stream.isOutdated;
+      if (stream.isLoaded) stream.failure = isOwn ? asHumanError(error) : failure;
+      signal.throwIfAborted();
       throw error;
     } finally {
       if (this.streams.get(uri.toString())?.isLoaded === true) this.notifyChanged(uri);
     }
   }
-
-  private onTabsChanged({ opened, closed }: vscode.TabChangeEvent): void {
-    for (const uri of shownLogUris([...opened, ...closed])) {
-      const stream = this.streams.get(uri.toString());
-      if (stream?.isLoaded !== true) continue;
-      if (!isShown(uri)) this.closed.add(stream);
-      else if (this.closed.has(stream)) this.fetchNewer(uri).catch(this.logError);
-    }
-  }
-}
-
-/** The logs that some tabs show as raw or decoded text; by default, all tabs. */
-function shownLogUris(tabs?: readonly vscode.Tab[]): readonly vscode.Uri[] {
-  return textTabUris(tabs).flatMap(sourceUrisOf);
-}
-
-function isShown(uri: vscode.Uri): boolean {
-  return shownLogUris().some((shown) => sameUri(shown, uri));
 }

@@ -66,7 +66,9 @@ describe('the cursor stays on its event when older events are loaded above it', 
   }
 
   async function assertCursorStays(view: vscode.Uri, at: number): Promise<void> {
-    const document = await vscode.workspace.openTextDocument(view);
+    // The command also updates a document that VS Code has kept from an earlier test.
+    await vscode.commands.executeCommand('cloudhsm.openAsText', view);
+    const { document } = activeEditor();
     const editor = await showLine(document, at);
     const user = userAt(editor);
     assert.ok(user, 'there is no event');

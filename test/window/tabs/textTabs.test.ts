@@ -140,6 +140,12 @@ describeTabKind('a raw stream', (lab) => {
       await waitForEvents(6);
       await lab.connect(undefined);
       await lens(/There is no connection "prod"/).waitFor();
+      await lab.connect(lab.endpoint);
+      await status('Not up to date').waitFor({ state: 'hidden' });
+      await window().runCommand('CloudHSM: Fetch Newer Events');
+      await status('No new events').waitFor();
+      await waitForEvents(6);
+      await window().goToLine(1);
       await lab.connect(lab.otherAccount);
       await lens(/The connection has changed\. Run Reload Stream/).waitFor();
       await waitForEvents(6);
@@ -207,6 +213,8 @@ describeTabKind('Show as Text', (lab) => {
       await open();
       await lab.connect(undefined);
       await waitForEvents(6, /There is no connection "prod"/);
+      await lab.connect(lab.endpoint);
+      await waitForEvents(6);
       await lab.connect(lab.otherAccount);
       await waitForEvents(6, /has changed/);
       await open(/^2 events/);

@@ -10,7 +10,7 @@ import { type ClusterNode, type ConnectionNode, connectionNodeOf } from '../../t
 import { defaultLogGroupPrefix } from '../../../sources/model/connection';
 import { HumanError } from '../../../sources/humanError';
 import type { CommandFactory } from '../context';
-import { showAt } from '../goTo/showAt';
+import { showInText } from '../goTo/showAt';
 import { withCancellableProgress } from '../../ui/progress';
 import { findActiveCluster } from '../pickers/activeCluster';
 import { chooseClusterRow, pickConnectionRow, pickListRow } from '../pickers/rowPick';
@@ -86,27 +86,26 @@ export const openTrailStream: CommandFactory = (context) => async (link?: TrailS
   if (connection === undefined) return;
   const prefix = connections.byName(connection)?.logGroupPrefix ?? defaultLogGroupPrefix;
   const whole = { connection, logGroup: logGroup ?? prefix + cluster, stream: hsm };
-  let uri = streamUri(whole);
-  const isGone = await withCancellableProgress(
-    vscode.l10n.t('Fetching log stream {0}', hsm),
-    async (signal) => {
-      const stream = await streams.open(uri, signal);
-      if (end === 'ends') return false;
-      const day = Number.isNaN(timeMs)
-        ? undefined
-        : streamUri({ ...whole, range: { from: timeMs, to: timeMs + dayMs } });
-      const begin = await readToStart(
-        stream,
-        day && (() => streams.open(day, signal)),
-        () => streams.notifyChanged(uri),
-        signal,
-      );
-      if (begin === 'firstDay' && day !== undefined) uri = day;
-      return begin === 'gone';
-    },
-  );
-  const opened = await vscode.workspace.openTextDocument(uri);
-  await showAt(uri, new vscode.Position(end === 'begins' ? 0 : opened.lineCount - 1, 0));
+  const uri = streamUri(whole);
+  const day = Number.isNaN(timeMs)
+    ? undefined
+    : streamUri({ ...whole, range: { from: timeMs, to: timeMs + dayMs } });
+  const fetch = async (signal: AbortSignal) => {
+    const stream = await streams.open(uri, signal);
+    if (end === 'ends') return 'stream';
+    const firstDay = day && (() => streams.open(day, signal));
+    return readToStart(stream, firstDay, () => streams.notifyChanged(uri), signal);
+  };
+  const isGone = await streams.owners.during([uri].concat(day ?? []), async () => {
+    const found = await withCancellableProgress(
+      vscode.l10n.t('Fetching log stream {0}', hsm),
+      fetch,
+    );
+    const shown = (found === 'firstDay' ? day : undefined) ?? uri;
+    const { text } = await streams.open(shown);
+    await showInText(shown, text, end === 'begins' ? 0 : text.length);
+    return found === 'gone';
+  });
   if (!isGone) return;
   void vscode.window.showInformationMessage(
     withoutLinks(

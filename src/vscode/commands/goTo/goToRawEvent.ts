@@ -89,12 +89,17 @@ async function showInStream(
   let unread: string | undefined;
   // An event's CloudWatch timestamp can be far from the time it prints.
   for (const uri of [...around, streamUri(address)]) {
-    const { text, missing } = await withCancellableProgress(
-      vscode.l10n.t('Fetching log stream {0}', address.stream),
-      (signal) => streams.openWith(uri, eventText, signal),
-    );
-    if (text.includes(eventText)) return showInText(uri, text, text.indexOf(eventText));
-    unread ??= missing;
+    const isFound = await streams.owners.during([uri], async () => {
+      const { text, missing } = await withCancellableProgress(
+        vscode.l10n.t('Fetching log stream {0}', address.stream),
+        (signal) => streams.openWith(uri, eventText, signal),
+      );
+      unread ??= missing;
+      const offset = text.indexOf(eventText);
+      if (offset >= 0) await showInText(uri, text, offset);
+      return offset >= 0;
+    });
+    if (isFound) return;
   }
   throw eventGoneError(unread);
 }
@@ -119,5 +124,6 @@ async function goToRowEvent(
       ),
     );
   }
-  await showAt(location.uri, location.range.start);
+  const { uri, text, offset } = location;
+  await context.streams.owners.during([uri], () => showInText(uri, text, offset));
 }

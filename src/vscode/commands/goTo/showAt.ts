@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import { HumanError } from '../../../sources/humanError';
-import { waitForLineCount } from '../../streams/editorPositions';
+import { countLineBreaks, waitForLineCount } from '../../streams/editorPositions';
 
 /**
  * Shows a document at a position, even a file that is too large for extensions (over 50 MB).
@@ -38,14 +38,18 @@ export function revealPosition(editor: vscode.TextEditor, position: vscode.Posit
 
 /**
  * Shows a fetched document at an offset (UTF-16 code units) in `text`. Waits for an open document
- * to catch up with `text`, or the cursor would stop at its old end.
+ * to catch up with `text`, or the cursor would stop at its old end. The command must own a stream meanwhile.
  */
 export async function showInText(uri: vscode.Uri, text: string, offset: number): Promise<void> {
-  await waitForLineCount(await vscode.workspace.openTextDocument(uri), countLineBreaks(text));
+  const document = await vscode.workspace.openTextDocument(uri);
+  if (!(await waitForLineCount(document, () => countLineBreaks(text)))) throw editorBehindError();
   await showAt(uri, new vscode.Position(countLineBreaks(text.slice(0, offset)), 0));
 }
 
-/** Counts line breaks as the editor does. */
-function countLineBreaks(text: string): number {
-  return text.split(/\r\n|\r|\n/).length - 1;
+export function editorBehindError(): HumanError {
+  return new HumanError(
+    vscode.l10n.t(
+      'The editor does not show the fetched events yet, so the cursor was not moved. Try again in a moment.',
+    ),
+  );
 }

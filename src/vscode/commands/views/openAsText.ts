@@ -36,15 +36,18 @@ export async function openDecodedText(
   event?: LogRow,
 ): Promise<void> {
   const uri = decodedViewUri(address);
-  await decoded.releaseOutdated(uri);
-  const view = await vscode.window.withProgress(
-    { location: vscode.ProgressLocation.Window, title: vscode.l10n.t('Decoding') },
-    () => decoded.syncView(uri),
-  );
-  const line = event === undefined ? undefined : view?.lineOf(event);
-  await vscode.window.showTextDocument(uri, {
-    preview: false,
-    ...(line !== undefined && { selection: new vscode.Range(line, 0, line, 0) }),
+  const view = await decoded.owners.during([uri], async () => {
+    await decoded.releaseOutdated(uri);
+    const synced = await vscode.window.withProgress(
+      { location: vscode.ProgressLocation.Window, title: vscode.l10n.t('Decoding') },
+      () => decoded.syncView(uri),
+    );
+    const line = event === undefined ? undefined : synced?.lineOf(event);
+    await vscode.window.showTextDocument(uri, {
+      preview: false,
+      ...(line !== undefined && { selection: new vscode.Range(line, 0, line, 0) }),
+    });
+    return synced;
   });
   if (view === undefined || view.omittedCount === 0) return;
   void vscode.window.showWarningMessage(
