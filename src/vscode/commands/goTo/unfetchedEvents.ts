@@ -1,15 +1,18 @@
 /** A raw stream's tab has only part of its stream, so an event that is not there may still exist. */
 import * as vscode from 'vscode';
+import { VisibleEvents } from '../../../answers/decoded/visibleEvents';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { formatErrorForLog } from '../../../sources/errorText';
 import { streamUri } from '../../addresses/streamAddress';
 import { executeCommand } from '../../platform/commandIds';
+import { countLineBreaks, waitForLineCount } from '../../streams/editorPositions';
 import type { FetchedLog } from '../../streams/fetchedLog';
 import { showStatusNote } from '../../ui/statusNote';
 import { type ActiveLog, getActiveLog } from '../activeLog';
 import type { CommandContext } from '../context';
 import { withErrorReporting } from '../errorReporting';
-import { openOlderEvents } from '../streams';
+import { fetchOlderEvents } from '../streams';
+import { editorBehindError } from './showAt';
 
 /** The event that a command looks for. */
 export interface Destination {
@@ -90,15 +93,47 @@ export async function fetchUntilReached(
   active: ActiveLog,
   destination: Destination,
 ): Promise<void> {
+  const { streams, decoded } = context;
   const document = vscode.window.activeTextEditor?.document;
-  let log = active;
-  for (let pages = 0; pages < maxPages && canFetchOlder(context, log); pages++) {
-    if (destination.reach(log)) return;
-    await openOlderEvents(context)();
-    if (vscode.window.activeTextEditor?.document !== document) return;
-    log = keepPosition(log, await getActiveLog(context));
+  const targets = active.address.sources.filter((uri) => streams.get(uri) !== undefined);
+  if (document === undefined || targets.length === 0) {
+    goToOrOffer(context, active, destination);
+    return;
   }
-  goToOrOffer(context, log, destination);
+  const isActive = (): boolean => vscode.window.activeTextEditor?.document === document;
+  let pages = 0;
+  const needsMore = async (): Promise<boolean> =>
+    pages++ < maxPages &&
+    canFetchOlder(context, active) &&
+    !destination.reach(keepPosition(active, await readAhead(context, document.uri, active))) &&
+    isActive();
+  if (await needsMore()) await fetchOlderEvents(context, targets, needsMore);
+  if (!isActive()) return;
+  // A decoded view is built before its lines can be counted.
+  await decoded.read(document.uri);
+  const isCurrent = await waitForLineCount(
+    document,
+    () => decoded.get(document.uri)?.lineCount ?? countLineBreaks(streams.get(document.uri)?.text),
+  );
+  if (!isActive()) return;
+  if (!isCurrent) throw editorBehindError();
+  goToOrOffer(context, keepPosition(active, await getActiveLog(context)), destination);
+}
+
+/** The log as its tab will have it once it shows all fetched events. It moves no cursor. */
+async function readAhead(
+  { decoded, logs }: CommandContext,
+  tab: vscode.Uri,
+  { address, selected }: ActiveLog,
+): Promise<ActiveLog> {
+  const built = await decoded.read(tab);
+  const sourceLogs = built?.logs ?? [(await logs.open(tab)) ?? []].flat();
+  const events =
+    built === undefined
+      ? new VisibleEvents(sourceLogs.map(({ log }) => log))
+      : VisibleEvents.fromView(built.view);
+  const cursor = { at: -1, event: undefined, selected, show: () => undefined };
+  return { address, logs: sourceLogs, events, ...cursor };
 }
 
 /** Stays at the same event after older ones were added. VS Code may report the new text before the moved cursor. */
