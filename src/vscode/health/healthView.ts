@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { csvByteOrderMark } from '../../log/export/csv';
 import { printable } from '../../log/text/printable';
 import { clusterId } from '../../sources/model/healthSource';
+import type { Connections } from '../../sources/connections/connections';
 import { asHumanError } from '../../sources/humanError';
 import { type LogSource, openHealthSource } from '../../sources/model/logSource';
 import { offerRemedy, showError } from '../ui/remedies';
@@ -16,7 +17,8 @@ import {
 import { healthStrings } from '../../webview/health/healthStrings';
 import { formatHealthCsv, decodePngUrl } from './healthExport';
 import { buildHealthPage, spanLengthMs } from './healthPage';
-import { loadHealthParts } from './pageLoading';
+import { healthTitle } from './healthTitle';
+import { loadHealthParts, type LoadedParts } from './pageLoading';
 import { type LoadedEvents, loadTimelineEvents } from './timelineLoading';
 import {
   buildTimelineEvents,
@@ -25,6 +27,7 @@ import {
   type EventSources,
 } from './timelineEvents';
 import { executeCommand } from '../platform/commandIds';
+import { PinnedConnection } from '../platform/pinnedConnection';
 import { showPage, zoneKey } from '../ui/panelPage';
 import { type Cluster } from '../../sources/model/logGroup';
 import type { MsRange } from '../../log/time/units';
@@ -45,6 +48,7 @@ export interface HealthActions {
   save(viewed: ViewedCluster, exported: HealthExport): Promise<void>;
   /** Holds the time zone, which the explorer shares. */
   readonly globalState: vscode.Memento;
+  readonly connections: Connections;
 }
 
 export interface HealthExport {
@@ -67,8 +71,12 @@ export class HealthView {
   private abort = new AbortController();
   private page: HealthPage | undefined;
   private events: TimelineEvents | undefined;
-  /** Where the page's content came from; undefined while it has none. */
-  private origin: LogSource | undefined;
+  /** Where the page's content came from, or its first is coming from. */
+  private origin: PinnedConnection | undefined;
+  /** What the page shows while that connection is unchanged. Undoing an edit sends it again. */
+  private shown: Partial<Record<'page' | 'timeline' | 'failed', ToPage>> = {};
+  /** Whether the page says that the connection was edited or removed. */
+  private isSuspended = false;
   private hasMetrics = false;
   private hasFailed = false;
   /** Whether the page waits for its first load. Metrics are billed, so a hidden tab reads none. */
@@ -89,6 +97,7 @@ export class HealthView {
       this.isClosed = true;
       this.abort.abort();
     });
+    panel.title = healthTitle(viewed.cluster, state.nameTag);
     const silentHost = vscode.l10n.t(
       'This tab is not being updated, because the extension is not responding. If extensions were restarted, run CloudHSM: Show Health.',
     );
@@ -101,16 +110,18 @@ export class HealthView {
     this.load(this.state.span).catch((error: unknown) => this.onError(error));
   }
 
-  /** Keeps the charts of a connection that was edited or removed, and says so. */
+  /** Keeps the charts of a connection that was edited or removed, and says so until that is undone. */
   connectionsChanged(): void {
-    if (this.origin === undefined) return;
-    try {
-      if (this.host.source() === this.origin) return;
-      this.fail(
-        vscode.l10n.t('The connection has changed. Click Refresh to use its new settings.'),
-      );
-    } catch (error) {
-      this.fail(asHumanError(error).message);
+    const obstacle = this.origin?.obstacle;
+    const wasSuspended = this.isSuspended;
+    this.isSuspended = obstacle !== undefined;
+    if (obstacle !== undefined) this.fail(obstacle.message);
+    else if (wasSuspended) {
+      this.abort.abort();
+      for (const message of Object.values(this.shown)) this.send(message);
+      // The edit may have cut the load short.
+      this.isDue = this.shown.timeline === undefined;
+      this.loadIfDue();
     }
   }
 
@@ -121,6 +132,7 @@ export class HealthView {
 
   private changeState(change: Partial<HealthState>): void {
     this.state = { ...this.state, ...change };
+    this.panel.title = healthTitle(this.viewed.cluster, this.state.nameTag);
     this.host.saveState(this.state);
     this.send({ type: 'state', state: this.state });
   }
@@ -136,7 +148,7 @@ export class HealthView {
           layout: this.state,
         });
         this.changeState({});
-        this.origin = undefined;
+        this.shown = {};
         this.isDue = true;
         this.loadIfDue();
         return;
@@ -194,6 +206,12 @@ export class HealthView {
     this.send({ type: 'loading', span });
     try {
       const source = this.host.source();
+      const connection = new PinnedConnection(
+        this.viewed.connection,
+        this.host.actions.connections,
+        vscode.l10n.t('The connection has changed. Click Refresh to use its new settings.'),
+      );
+      if (this.shown.page === undefined) this.adopt(connection);
       const health = await openHealthSource(source);
       const range = { from: health.nowMs() - spanLengthMs[span], to: health.nowMs() };
       const { cluster } = this.viewed;
@@ -204,32 +222,40 @@ export class HealthView {
         if (page === undefined || loaded === undefined) return;
         const { events, notes, hasNoLogs } = loaded;
         this.events = events;
-        this.send({ type: 'timeline', timeline: events.timeline, notes, hasNoLogs });
+        this.shown.timeline = { type: 'timeline', timeline: events.timeline, notes, hasNoLogs };
+        this.send(this.shown.timeline);
       };
-      await Promise.all([
-        this.showEach(
-          loadTimelineEvents(source, health, cluster, range, signal, timeout),
-          (read) => {
-            const { streams, trail, trailCutAtMs } = read;
-            loaded = { ...read, events: buildTimelineEvents(streams, trail, trailCutAtMs) };
-            showEvents();
-          },
-        ),
-        this.showEach(loadHealthParts(health, cluster, range, signal, timeout), (parts) => {
-          if (parts.metrics === undefined && this.hasMetrics && source === this.origin) {
-            // The earlier charts say more than empty ones.
+      const timeline = this.showEach(
+        loadTimelineEvents(source, health, cluster, range, signal, timeout),
+        (read) => {
+          const { streams, trail, trailCutAtMs } = read;
+          loaded = { ...read, events: buildTimelineEvents(streams, trail, trailCutAtMs) };
+          showEvents();
+        },
+      );
+      const showParts = async (parts: LoadedParts): Promise<void> => {
+        if (parts.metrics === undefined && this.shown.page !== undefined) {
+          // The earlier charts say more than empty ones, but other settings may be able to read only the logs.
+          if (this.isSuspended) await timeline;
+          if (this.isSuspended ? loaded?.streams.length === 0 : this.hasMetrics) {
             this.fail(parts.notes.join(' '));
             return;
           }
-          this.origin = source;
-          this.hasMetrics = parts.metrics !== undefined;
-          if (span !== this.state.span) this.changeState({ span, zoom: null });
-          const names = [printable(clusterId(cluster)), parts.hsmType, parts.state];
-          const title = names.filter((name) => name !== undefined).join(' · ');
-          this.page = page = buildHealthPage({ ...parts, title, span, range });
-          this.send({ type: 'page', page });
-          showEvents();
-        }),
+        }
+        this.adopt(connection);
+        this.hasMetrics = parts.metrics !== undefined;
+        if (span !== this.state.span) this.changeState({ span, zoom: null });
+        if (parts.identity !== undefined) this.changeState({ nameTag: parts.identity.nameTag });
+        const names = [printable(clusterId(cluster)), parts.hsmType, parts.state];
+        const title = names.filter((name) => name !== undefined).join(' · ');
+        this.page = page = buildHealthPage({ ...parts, title, span, range });
+        this.shown = { page: { type: 'page', page } };
+        this.send({ type: 'page', page });
+        showEvents();
+      };
+      await Promise.all([
+        timeline,
+        this.showEach(loadHealthParts(health, cluster, range, signal, timeout), showParts),
       ]);
     } catch (error) {
       if (signal.aborted) return;
@@ -238,24 +264,34 @@ export class HealthView {
     }
   }
 
+  private adopt(connection: PinnedConnection): void {
+    // A tag of the earlier settings may be that of another account.
+    if (this.isSuspended) this.changeState({ nameTag: undefined });
+    this.origin = connection;
+    this.isSuspended = false;
+  }
+
   /** Stops loading, and shows the reason above what the page has. */
   private fail(reason: string): void {
     this.abort.abort();
     this.hasFailed = true;
-    this.send({ type: 'failed', sentence: printable(reason, Infinity) });
+    const sentences = new Set([this.origin?.obstacle?.message ?? reason, reason]);
+    const sentence = printable([...sentences].join(' '), Infinity);
+    if (!this.isSuspended) this.shown.failed = { type: 'failed', sentence };
+    this.send({ type: 'failed', sentence });
   }
 
   /** Logs the errors of each result, and shows it. */
   private async showEach<Result extends { readonly causes: readonly unknown[] }>(
     results: AsyncIterable<Result>,
-    show: (result: Result) => void,
+    show: (result: Result) => void | Promise<void>,
   ): Promise<void> {
     for await (const result of results) {
       for (const cause of result.causes) this.host.logError(cause);
       this.hasFailed ||= result.causes.length > 0;
       // VS Code shows equal notifications once.
       offerRemedy(result.causes[0], () => this.retry());
-      show(result);
+      await show(result);
     }
   }
 

@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import { printable } from '../../log/text/printable';
-import { clusterFromLogGroup, clusterLabel } from '../../sources/model/logGroup';
+import { clusterFromLogGroup, type Cluster } from '../../sources/model/logGroup';
 import type { LogSource } from '../../sources/model/logSource';
 import { healthSpans, type HealthState } from '../../webview/health/messages';
 import { healthViewType } from '../addresses/schemes';
 import type { ConnectionRetries } from '../platform/connectionRetries';
 import { allTabs } from '../platform/openTexts';
+import { healthTitle, isHealthTitleOf } from './healthTitle';
 import { HealthView, type ViewedCluster, type HealthActions } from './healthView';
 
 export interface HealthViewsHost {
@@ -24,28 +24,40 @@ export class HealthViews {
 
   constructor(private readonly host: HealthViewsHost) {}
 
-  /** Opens a cluster's health view, or reveals and reloads the existing one. */
-  async show(viewed: ViewedCluster, actions: HealthActions): Promise<void> {
+  /**
+   * Opens a cluster's health view, or reveals and reloads the existing one.
+   * @param nameTag undefined if it is not known yet
+   */
+  async show(
+    viewed: ViewedCluster,
+    nameTag: string | undefined,
+    actions: HealthActions,
+  ): Promise<void> {
     const known = this.views.get(stateKeyOf(viewed));
     if (known !== undefined) {
       known.showAgain();
       return;
     }
     const { connection, cluster } = viewed;
-    const title = vscode.l10n.t('Health of {0}', printable(clusterLabel(cluster)));
     const saved = parseState(this.host.workspaceState.get(stateKeyOf(viewed)));
-    const former = saved && this.findTabWithoutView(title);
+    const former = saved && this.findTabWithoutView(cluster);
     const column = former?.group.viewColumn ?? vscode.ViewColumn.Active;
-    const panel = vscode.window.createWebviewPanel(healthViewType, title, column, {
-      retainContextWhenHidden: true,
-    });
+    const panel = vscode.window.createWebviewPanel(
+      healthViewType,
+      healthTitle(cluster, nameTag),
+      column,
+      {
+        retainContextWhenHidden: true,
+      },
+    );
     const initial: HealthState = {
       connection,
       logGroup: cluster.logGroup,
       name: cluster.name,
       span: 'day',
     };
-    this.add(panel, viewed, (former && saved) ?? initial, actions);
+    const state = (former && saved) ?? initial;
+    this.add(panel, viewed, { ...state, nameTag: nameTag ?? state.nameTag }, actions);
     if (former !== undefined) await vscode.window.tabGroups.close(former, true);
   }
 
@@ -100,11 +112,12 @@ export class HealthViews {
    * Finds a tab of an earlier extension host, or one that is not restored yet. VS Code can reveal neither,
    * and tells only their titles, which the clusters of two connections may share.
    */
-  private findTabWithoutView(title: string): vscode.Tab | undefined {
-    if ([...this.views.values()].some(({ panel }) => panel.title === title)) return undefined;
+  private findTabWithoutView(cluster: Cluster): vscode.Tab | undefined {
+    const views = [...this.views.values()];
+    if (views.some(({ panel }) => isHealthTitleOf(panel.title, cluster))) return undefined;
     const tabs = allTabs().filter(
       ({ label, input }) =>
-        label === title &&
+        isHealthTitleOf(label, cluster) &&
         input instanceof vscode.TabInputWebview &&
         input.viewType.endsWith(healthViewType),
     );
@@ -122,5 +135,6 @@ function parseState(saved: unknown): HealthState | undefined {
   const hasNames = [state.connection, state.logGroup, state.name].every(
     (one) => typeof one === 'string',
   );
-  return hasNames && healthSpans.includes(state.span) ? state : undefined;
+  if (!hasNames || !healthSpans.includes(state.span)) return undefined;
+  return { ...state, nameTag: typeof state.nameTag === 'string' ? state.nameTag : undefined };
 }

@@ -7,7 +7,7 @@ import type {
   AlarmTime,
 } from '../../sources/model/healthSource';
 import { asHumanError } from '../../sources/humanError';
-import type { Cluster } from '../../sources/model/logGroup';
+import type { Cluster, ClusterIdentity } from '../../sources/model/logGroup';
 import type { MsRange } from '../../log/time/units';
 import { type HealthPageParts, spanLengthMs } from './healthPage';
 import { summariseHealth } from './healthSummary';
@@ -20,6 +20,8 @@ export interface LoadedParts extends Pick<
 > {
   /** Such as `ACTIVE` or `DEGRADED`; undefined if unknown. */
   readonly state: string | undefined;
+  /** Undefined if the cluster could not be described. */
+  readonly identity: ClusterIdentity | undefined;
   readonly causes: readonly unknown[];
 }
 
@@ -66,6 +68,7 @@ function combineParts(
     alarmTimes: times?.value,
     hsmType: facts.value?.hsmType,
     state: facts.value?.state,
+    identity: facts.value,
     notes: [
       ...new Set(failed.map((one) => asHumanError(one).message)),
       ...(metrics.value?.notes ?? []),

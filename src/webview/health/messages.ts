@@ -13,6 +13,8 @@ export interface HealthState extends HealthLayout {
   readonly logGroup: string;
   /** The cluster's display name. */
   readonly name: string;
+  /** Its `Name` tag, for the tab's title. Untrusted. */
+  readonly nameTag?: string | undefined;
   readonly span: HealthSpan;
 }
 

@@ -70,14 +70,29 @@ describeTabKind('Health', (lab) => {
       await waitForLaterEvent();
     },
     async reloaded() {
+      lab.endpoint.surroundings.clusters.push({
+        ClusterId: labCluster,
+        State: 'ACTIVE',
+        HsmType: 'hsm1.medium',
+        CreateTimestamp: new Date(0),
+        Hsms: [],
+        TagList: [{ Key: 'Name', Value: '$(zap)acme-platform-payments-production' }],
+      });
+      const named = window().page.locator('.tab', {
+        hasText: new RegExp(`^Health of .*\\(zap\\).*….*production \\(${labCluster}\\)`),
+      });
       await openWithState();
+      await named.waitFor();
+      await takePicture(window(), 'health-title');
       await lab.hide();
       const before = countMetricRequests();
       await window().reload();
+      await named.waitFor();
       await lab.showStreams();
       assert.equal(countMetricRequests(), before);
       await lab.clickTab(title);
       await waitForState();
+      await named.waitFor();
       assert.ok(countMetricRequests() > before);
 
       await lab.hide();
@@ -125,9 +140,20 @@ describeTabKind('Health', (lab) => {
       await openWithState();
       await lab.connect(undefined);
       await note('There is no connection "prod"').waitFor();
+      const before = countMetricRequests();
+      await lab.connect(lab.endpoint);
+      await note('There is no connection "prod"').waitFor({ state: 'detached' });
+      await waitForState();
+      assert.equal(countMetricRequests(), before);
+
       await lab.connect(lab.otherAccount);
       await note('The connection has changed. Click Refresh').waitFor();
+      const recover = lab.otherAccount.faults.add({ kind: 'expiredToken' });
+      await button('Refresh').click();
+      await note('expired').waitFor();
+      await note('The connection has changed').waitFor();
       await waitForState();
+      recover();
       addEvent(laterEvent, lab.otherAccount);
       await button('Refresh').click();
       await waitForLaterEvent();

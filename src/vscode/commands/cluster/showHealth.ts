@@ -30,7 +30,12 @@ export const showHealth: CommandFactory =
     if (node === undefined) return;
     const { cluster } = node.kind === 'cluster' ? node : node.parent;
     const connection = connectionNodeOf(node)?.name ?? '';
-    await (await context.healthViews()).show({ connection, cluster }, viewActions(context));
+    // The tree has usually listed the tags already, so this needs no request.
+    const nameTag =
+      context.connections.byName(connection) &&
+      context.sourceOf(connection).identify?.(cluster).nameTag;
+    const views = await context.healthViews();
+    await views.show({ connection, cluster }, nameTag, viewActions(context));
   };
 
 /** Restores a health view after a window reload. */
@@ -52,6 +57,7 @@ function viewActions(context: CommandContext): HealthActions {
     ),
     save: withReporting(saveExport),
     globalState: context.globalState,
+    connections: context.connections,
   };
 }
 
@@ -87,19 +93,23 @@ async function openAuditEvent(
 ): Promise<void> {
   const address = { connection, logGroup: cluster.logGroup, stream };
   const range = rangeAround(Math.floor(usecsToMs(timeUsecs)));
-  for (const uri of [streamUri(address), streamUri({ ...address, range })]) {
+  const { streams } = context;
+  const showIfFound = async (uri: vscode.Uri): Promise<boolean> => {
     const { text, missing } = await withCancellableProgress(
       vscode.l10n.t('Fetching log stream {0}', stream),
-      (signal) => context.streams.open(uri, signal),
+      (signal) => streams.open(uri, signal),
     );
     const { table } = AuditLog.of(text);
     for (let row = table.length - 1; row >= 0; row--) {
       if (table.timeUsecs(row) !== timeUsecs || table.sequence(row) !== sequence) continue;
       await showInText(uri, text, table.start(row));
-      return;
+      return true;
     }
     if (missing !== undefined) throw new HumanError(missing);
-  }
+    return false;
+  };
+  for (const uri of [streamUri(address), streamUri({ ...address, range })])
+    if (await streams.owners.during([uri], () => showIfFound(uri))) return;
   throw eventGoneError();
 }
 
