@@ -1,3 +1,4 @@
+import { closeDuringFetch, type TabKind } from './closedTabs';
 import { TabLab } from './tabLab';
 
 /** What can interrupt a tab, and what the tab does then. */
@@ -16,12 +17,15 @@ const interruptions = {
 export type TabTests = Readonly<Record<keyof typeof interruptions, (() => Promise<void>) | string>>;
 
 /** Tests one kind of tab against every interruption. The compiler rejects a kind that omits one. */
-export function describeTabKind(kind: string, createTests: (lab: TabLab) => TabTests): void {
+export function describeTabKind(kind: TabKind, createTests: (lab: TabLab) => TabTests): void {
   describe(`an interrupted tab of ${kind}`, () => {
-    const tests = createTests(new TabLab());
+    const lab = new TabLab();
+    const tests = createTests(lab);
     for (const [interruption, title] of Object.entries(interruptions)) {
       const test = tests[interruption as keyof TabTests];
       if (typeof test !== 'string') it(title, test);
     }
+    it('sends no further request, and logs no error, when it is closed during a fetch', () =>
+      closeDuringFetch(lab, kind));
   });
 }
