@@ -10,12 +10,12 @@ export interface UnpackLimits {
 
 /**
  * Audit logs compress 10 to 30 times, and one repeated event about 300 times. Output is streamed,
- * so `size` limits time rather than memory.
+ * so `size` limits time rather than memory. `ratioFrom` admits a repetitive syslog in a support bundle.
  */
 export const defaultUnpackLimits: UnpackLimits = {
   size: 64 * 2 ** 30,
   ratio: 500,
-  ratioFrom: 16 << 20,
+  ratioFrom: 256 << 20,
 };
 
 /** The most that a file of `packed` bytes may unpack to. */

@@ -6,10 +6,13 @@ import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { recordForms } from '../../../fixtures/containers/recordForms';
 import { sampleEvents } from '../../../fixtures/containers/storedEvents';
 import { textForms } from '../../../fixtures/containers/textForms';
+import { useLowUnpackFloor } from '../../../fixtures/lowUnpackFloor';
 
 const events = sampleEvents(1, 12);
 
 describe('a log taken out of its container', () => {
+  useLowUnpackFloor();
+
   it('unpacks to no more than a file of its size @slow', () => {
     const data = gzipSync(' '.repeat(17 << 20)).toString('base64');
     const { notes } = unwrapDocument(JSON.stringify({ awslogs: { data } }))!;

@@ -16,6 +16,7 @@ import { caseCount } from '../../../host/caseCount';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk, systemError, type Content } from '../fakeIo';
 import { ClientReport } from '../../../../src/cli/client/clientReport';
+import { useLowUnpackFloor } from '../../../fixtures/lowUnpackFloor';
 
 interface CountRow {
   readonly name: string | null;
@@ -283,6 +284,8 @@ describe('the summary of logs', () => {
 });
 
 describe('the summary of logs in a container format', () => {
+  useLowUnpackFloor();
+
   let folder: TemporaryFolder;
   before(async () => (folder = await temporaryFolder('cloudhsm-summary')));
   after(() => folder.remove());

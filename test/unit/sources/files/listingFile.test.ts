@@ -8,6 +8,7 @@ import {
 import { trailRecords } from '../../../../generators/sample/trailStory';
 import { loginText } from '../../../fixtures/loginText';
 import { runCommand } from '../../cli/fakeIo';
+import { useLowUnpackFloor } from '../../../fixtures/lowUnpackFloor';
 
 describe('a compressed file that is read whole', () => {
   it('is decompressed, unless it is damaged or exceeds the size limit', () => {
@@ -26,6 +27,8 @@ describe('a compressed file that is read whole', () => {
 });
 
 describe('compressed CloudTrail events in a pipe @slow', () => {
+  useLowUnpackFloor();
+
   it('fail an audit if they are truncated or unpack to more than the limit', async () => {
     const line = `${JSON.stringify(trailRecords()[0])}\n`;
     const audit = (bytes: Buffer) =>

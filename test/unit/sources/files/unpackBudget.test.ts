@@ -3,12 +3,13 @@ import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { trailRecords } from '../../../../generators/sample/trailStory';
-import { UnpackBudget } from '../../../../src/sources/files/unpackBudget';
+import { createFileMeter, UnpackBudget } from '../../../../src/sources/files/unpackBudget';
 import { packArchive, zipOf } from '../../../fixtures/archives';
 import { raw, readPiped } from '../../../fixtures/containers/readLog';
 import { loginText } from '../../../fixtures/loginText';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runOnDisk } from '../../cli/fakeIo';
+import { useLowUnpackFloor } from '../../../fixtures/lowUnpackFloor';
 
 describe('the limit on unpacking', () => {
   it('is shared by the members of an archive, each of which counts once', () => {
@@ -20,7 +21,25 @@ describe('the limit on unpacking', () => {
     );
   });
 
+  it('lets a small file unpack to 256 MiB, and no more', () => {
+    const fits = (bytes: number) => createFileMeter(1000).add(bytes);
+    assert.deepEqual([fits(256 << 20), fits((256 << 20) + 1)], [true, false]);
+  });
+
+  it('admits a support bundle with a repetitive syslog @slow', async () => {
+    const folder = await temporaryFolder('bundle');
+    const syslog = gzipSync('Mar  2 08:00:00 host kernel: link is up\n'.repeat(700_000));
+    const file = path.join(folder.path, 'bundle.tgz');
+    const members = { 'hsm-a.log': loginText({ sequence: 0 }), 'messages.1.gz': syslog };
+    writeFileSync(file, await packArchive('tgz', members));
+    const { code, stderr } = await runOnDisk(['summary', file]);
+    await folder.remove();
+    assert.equal(code, 0, stderr);
+  });
+
   describe('of the outermost file @slow', () => {
+    useLowUnpackFloor();
+
     let folder: TemporaryFolder;
     /** 1 MiB of events, which is far within the limit on its own. */
     let part: Buffer;
@@ -52,7 +71,7 @@ describe('the limit on unpacking', () => {
     }
 
     for (const [form, pack] of Object.entries(forms)) {
-      it(`applies to ${form}, from 16 MiB on`, async () => {
+      it(`applies to ${form}, from its floor on`, async () => {
         assert.equal((await summarise(await pack(15))).code, 0);
         const { code, stderr } = await summarise(await pack(17));
         assert.equal(code, 2);

@@ -18,6 +18,7 @@ import { keyList, plainKey } from '../../../../fixtures/listings';
 import { skip } from '../../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
 import { runOnDisk } from '../../../cli/fakeIo';
+import { useLowUnpackFloor } from '../../../../fixtures/lowUnpackFloor';
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
 
@@ -26,6 +27,8 @@ const root = path.join(__dirname, '../../../../../..');
 const toolArchive = (name: string): string => path.join(root, 'test/fixtures/toolArchives', name);
 
 describe('An archive', () => {
+  useLowUnpackFloor();
+
   const logs = logFiles(smallCluster(1, false).hsms);
   const [firstName, firstLog] = Object.entries(logs)[0]!;
   const lines = clientLogLines(1);
