@@ -1,3 +1,4 @@
+import { HumanError } from '../humanError';
 import { systemClock } from '../clock';
 import type { AwsConnection, EndpointOverride } from '../model/connection';
 import {
@@ -64,6 +65,8 @@ export class CloudWatchSource implements LogSource {
   /** By cluster id. */
   private readonly nameTags = new Map<string, string | undefined>();
   private clockSkewMs = 0;
+  /** Whether all retries of the last request for settings failed. Later callers then do not wait again. */
+  private areSettingsDown = false;
   private healthSource: Promise<HealthSource> | undefined;
   readonly insights: InsightsSource;
   readonly hasLinkedAccounts: boolean;
@@ -131,7 +134,14 @@ export class CloudWatchSource implements LogSource {
     signal?: AbortSignal,
     keepsTrying = true,
   ): Promise<GroupSettings | undefined> {
-    const group = await this.lists.findGroup(logGroup, signal, keepsTrying);
+    const group = await this.lists
+      .findGroup(logGroup, signal, keepsTrying && !this.areSettingsDown)
+      .catch((error: unknown) => {
+        this.areSettingsDown ||=
+          keepsTrying && error instanceof HumanError && error.nature === 'passing';
+        throw error;
+      });
+    this.areSettingsDown = false;
     if (group === undefined) return undefined;
     return {
       retentionDays: group.retentionInDays,

@@ -140,6 +140,20 @@ describe('--cache @slow', () => {
       assert.match(stderr, /retention and deletion protection were not tested/);
     });
 
+    it('lets audit wait only once', async () => {
+      endpoint.faults.add({ kind: 'throttling' }, { operation });
+      await runCached(audit);
+      // The SDK makes four attempts at each of ten tries, and at one more for the rules.
+      assert.equal(endpoint.requests.filter((one) => one.operation === operation).length, 44);
+    });
+
+    it('lets audit find a short retention if the throttling ends after that wait', async () => {
+      Object.assign(endpoint.store.group(group), { retentionInDays: 7 });
+      deliver([{ ...busiest.events[0]!, timestamp: Date.now() }]);
+      endpoint.faults.add({ kind: 'throttling' }, { operation, next: 40 });
+      assert.match((await runCached(audit)).stdout, /keeps events for only 7 days/);
+    });
+
     it('keeps trying only in the run that first sees a deleted stream', async () => {
       deliver(busiest.events);
       await runCached();
