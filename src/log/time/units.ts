@@ -52,3 +52,6 @@ export interface InclusiveUsecsRange {
   readonly to: number;
   readonly unit?: 'µs, inclusive';
 }
+
+/** Rounded up. A date without a year is taken to be at most this far from a known one. */
+export const halfYearMs = 183 * dayMs;

@@ -2,6 +2,7 @@ import { appendBytes } from '../../syntax/byteText';
 import { ClientPiece } from './clientPiece';
 import { LineDecoder } from './lineDecoder';
 import { RowTimes } from './rowTimes';
+import { RowYears } from './rowYears';
 import { LineMatchers, type MatchedLines } from './lineMatcher';
 import { bytesInMemory, type PieceBytes } from './pieceBytes';
 import { buildRecordRows } from './recordRows';
@@ -22,6 +23,7 @@ export class ClientReader {
   private pending: Uint8Array = noBytes;
   private readonly decoder: LineDecoder;
   private readonly times: RowTimes;
+  private readonly years: RowYears;
   private lineNumber = 1;
 
   /**
@@ -39,6 +41,7 @@ export class ClientReader {
     this.lineEnd = this.form.lineEnd.charCodeAt(0);
     this.decoder = new LineDecoder(this.form);
     this.times = new RowTimes(this.form);
+    this.years = new RowYears(this.form.clock);
   }
 
   /** Whether it holds bytes that wait for the next chunk or for `end`. */
@@ -99,6 +102,7 @@ export class ClientReader {
           columns.times[row] = this.eventTimeMs(this.lineNumber + line) ?? NaN;
       }
     }
+    this.years.complete(columns, this.lineNumber);
     this.times.complete(columns, samples);
     const used = { ...bytes, length: matched.columns.starts[count] ?? bytes.length };
     const { lineNumber, form } = this;

@@ -2,7 +2,7 @@ import { findErrorId } from '../lineRoles';
 import { decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { ContextTracker } from '../lines/lineContext';
 import { hashSourceName, findSourceName } from '../lines/lineSource';
-import { createStampReader } from '../lines/lineTimes';
+import { createStampReader, toRowTimeMs } from '../lines/lineTimes';
 import { isLineFragment, joinLineFragments, unwrapRecords } from '../lines/wrappedRecords';
 import type { MatchedLines } from './lineMatcher';
 import type { PieceBytes } from './pieceBytes';
@@ -111,7 +111,7 @@ export class LineDecoder {
         return { line, context, source, timeMs: line.timeMs ?? NaN };
       if (timeLine !== undefined) return { line, context, source, timeMs: undefined };
       stampOfRecord ??= createStampReader(content, clock);
-      return { line, context, source, timeMs: stampOfRecord(record)?.timeMs ?? NaN };
+      return { line, context, source, timeMs: toRowTimeMs(stampOfRecord(record)) };
     });
   }
 }

@@ -1,3 +1,4 @@
+import { toRowTimeMs } from '../lines/lineTimes';
 import { getOrAdd } from '../../collections/maps';
 import { dependsOnNeighbour } from '../lines/wrappedRecords';
 import { ClientMemory } from './clientMemory';
@@ -101,7 +102,7 @@ export class LineMatcher {
   private readTimes(form: ClientFileForm): void {
     const times = this.columns.times.subarray(0, this.memory.exports.rowCount.value);
     for (let row = times.indexOf(Infinity); row >= 0; row = times.indexOf(Infinity, row + 1))
-      times[row] = readTimestamp(form, decodeLineBytes(this.line(row)))?.timeMs ?? NaN;
+      times[row] = toRowTimeMs(readTimestamp(form, decodeLineBytes(this.line(row))));
   }
 
   private line(row: number): Uint8Array {

@@ -17,7 +17,7 @@ export interface DecodedRecord {
   readonly context: PrecedingContext | undefined;
   /** Its source key; 0 to use that of its line. */
   readonly source: number;
-  /** As in `LineTimestamp`; undefined to use the time of its line. */
+  /** As from `toRowTimeMs`; undefined to use the time of its line. */
   readonly timeMs: number | undefined;
 }
 

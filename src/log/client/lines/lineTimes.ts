@@ -3,7 +3,7 @@ import { memoize } from '../../collections/maps';
 import { zoneHours } from '../../time/ambiguousTimes';
 import { parseMonthName } from '../../time/calendarNames';
 import { parseOffsetMinutes } from '../../time/typedDate';
-import { dayMs, hourMs, minuteMs } from '../../time/units';
+import { dayMs, halfYearMs, hourMs, minuteMs } from '../../time/units';
 import { withoutDecoration } from './looksLikeClientLog';
 import { isJsonLine, unwrapRecords, type WrappedRecord } from './wrappedRecords';
 import { isoForm, matchHeaderTime } from './headerTime';
@@ -14,8 +14,14 @@ export interface LogClock {
   readonly zoneMs: number;
   /** The first complete time of the log in Unix ms; NaN if its beginning has none. */
   readonly firstMs: number;
-  /** A date without a year is the last one before this, in Unix ms. */
+  /** The line that has it, from 1; Infinity if there is none. */
+  readonly firstLine: number;
+  /** If that line is the header of `journalctl`: when the journal ends, in Unix ms. Otherwise NaN. */
+  readonly journalEndMs: number;
+  /** A date without a year is first taken for the last one before this, in Unix ms. `RowYears` may move it on. */
   readonly latestMs: number;
+  /** Unix ms. A later time is in the future in every zone. */
+  readonly futureMs: number;
 }
 
 /** The time that an application, a runtime or CloudWatch put on a line. */
@@ -23,6 +29,12 @@ export interface LineTimestamp {
   readonly printed: string;
   /** Unix ms, or the ms since midnight if no date is printed. NaN for an impossible date. */
   readonly timeMs: number;
+  readonly lacksYear?: boolean;
+}
+
+/** The time for a row's column. It is negative if the year is a guess, until `RowYears` has seen it. */
+export function toRowTimeMs(stamp: LineTimestamp | undefined): number {
+  return stamp?.lacksYear === true ? -stamp.timeMs : (stamp?.timeMs ?? NaN);
 }
 
 /** A row that begins with Unix ms, and `journalctl -o short-unix`. */
@@ -106,7 +118,10 @@ function readTextStamp(text: string, logClock: LogClock): LineTimestamp | undefi
   const epoch = rowTime.exec(text)?.[0] ?? parseAwsCliRow(text)?.time;
   if (epoch !== undefined) return parseEpochStamp(epoch);
   const header = matchHeaderTime(text);
-  return header && { printed: header[0], timeMs: timeOf(header.groups ?? {}, logClock) };
+  if (header === undefined) return undefined;
+  const { 0: printed, groups: parts = {} } = header;
+  const lacksYear = parts.month !== undefined && parts.year === undefined;
+  return { printed, timeMs: timeOf(parts, logClock), lacksYear };
 }
 
 /** Cached, because `parseMonthName` is slow. */
@@ -132,7 +147,7 @@ function timeOf(parts: Readonly<Partial<Record<string, string>>>, logClock: LogC
 }
 
 /** The most recent occurrence of a date without a year. Leap years are at most eight apart. */
-function lastBefore(latest: number, inYear: (year: number) => number): number {
+export function lastBefore(latest: number, inYear: (year: number) => number): number {
   const last = new Date(latest).getUTCFullYear();
   for (let year = last; year >= last - 8; year--) if (inYear(year) <= latest) return inYear(year);
   return NaN;
@@ -146,6 +161,7 @@ function offsetOf(zone: string): number {
 const recordTime = /\d{4}-\d\d-\d\dT[\d:.]{8,18}(Z|[+-]\d\d:\d\d) +[A-Z]{4,5} +\[\d+\] ThreadId\(/;
 const zonedTime = /^\[?\d{4}-\d\d-\d\d[T ][\d:.,]{8,18} ?(Z|[+-]\d\d:?\d\d)/m;
 const anyDate = /\b(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d)/;
+const journalHeader = /^-- (?:Logs begin|Journal begins) at [^,]*(?:, ends? at (.*))?/;
 const leapDay = /(?:\b(?:feb|févr)\.? 29|\b[IWEF]0229) \d\d:/i;
 
 /**
@@ -156,14 +172,25 @@ const leapDay = /(?:\b(?:feb|févr)\.? 29|\b[IWEF]0229) \d\d:/i;
 export function inferLogClock(head: string, nowMs: number): LogClock {
   const [, zone = 'Z'] = recordTime.exec(head) ?? zonedTime.exec(head) ?? [];
   const zoneMs = offsetOf(zone);
-  const [, year, month, day, time] = anyDate.exec(head) ?? [];
-  const firstMs = Date.parse(`${year}-${month}-${day}T${time}Z`) - zoneMs;
-  if (!Number.isNaN(firstMs)) return { zoneMs, firstMs, latestMs: firstMs + 183 * dayMs };
+  const findDateMs = (text: string): number => {
+    const [, year, month, day, time] = anyDate.exec(text) ?? [];
+    return Date.parse(`${year}-${month}-${day}T${time}Z`) - zoneMs;
+  };
+  const [firstMs, futureMs] = [findDateMs(head), nowMs + dayMs];
+  const clock = { zoneMs, firstMs, futureMs, firstLine: Infinity, journalEndMs: NaN };
+  if (!Number.isNaN(firstMs)) {
+    const lines = head.split(/\r\n?|\n/);
+    const index = lines.findIndex((line) => anyDate.test(line));
+    const [header, end = ''] = journalHeader.exec(withoutDecoration(lines[index] ?? '')) ?? [];
+    // `journalctl --follow` names no end.
+    const journalEndMs = header === undefined ? NaN : findDateMs(end) || firstMs + 363 * dayMs;
+    return { ...clock, firstLine: index + 1, journalEndMs, latestMs: firstMs + halfYearMs };
+  }
   // The days around 29 February are in its year.
   const leap = leapDay.test(head)
-    ? lastBefore(nowMs + dayMs, (one) => (one % 4 === 0 ? Date.UTC(one, 1, 29) : NaN))
+    ? lastBefore(futureMs, (one) => (one % 4 === 0 ? Date.UTC(one, 1, 29) : NaN))
     : nowMs;
-  return { zoneMs, firstMs, latestMs: Math.min(nowMs + dayMs, leap + 183 * dayMs) };
+  return { ...clock, latestMs: Math.min(futureMs, leap + halfYearMs) };
 }
 
 /** Whether the first records of the SDK go back in time, and never forward. */

@@ -1,0 +1,88 @@
+import { dayMs, halfYearMs } from '../../time/units';
+import { lastBefore, type LogClock } from '../lines/lineTimes';
+import type { PieceColumns } from './pieceColumns';
+
+/**
+ * Gives a date without a year, as syslog prints it, the year of the lines around it. The guess from the log's first
+ * date is only ever moved to a later year, and never into the future. Times are Unix ms.
+ */
+export class RowYears {
+  /** The last time that followed from those before it. */
+  private anchorMs: number;
+  /** The last full date, if it is over half a year from the anchor: the log paused, or that date is wrong. */
+  private jumpedMs = NaN;
+  private isAtStart = true;
+
+  constructor(private readonly clock: LogClock) {
+    this.anchorMs = clock.firstMs;
+  }
+
+  /** Replaces the negative times of `toRowTimeMs`, piece by piece. */
+  complete({ times, lines }: PieceColumns, firstLine: number): void {
+    for (let row = 0, next = 0; row < times.length; row++) {
+      const time = times[row] ?? NaN;
+      if (time < 0 && firstLine + (lines[row] ?? 0) < this.clock.firstLine) times[row] = -time;
+      else if (time < 0) {
+        while (next < times.length && (next < row || !this.isTrusted(times[next] ?? NaN))) next++;
+        const endMs = times[next] ?? this.clock.journalEndMs;
+        if (this.isAtStart) this.skipToJournalEnd(times.subarray(row, next), endMs);
+        times[row] = this.anchorMs = this.chooseYear(-time, endMs);
+        this.jumpedMs = NaN;
+        this.isAtStart = false;
+      } else if (this.isTrusted(time)) this.follow(time);
+    }
+  }
+
+  private follow(time: number): void {
+    const isNear = Math.abs(time - this.anchorMs) <= halfYearMs;
+    if (isNear) this.anchorMs = time;
+    this.jumpedMs = isNear ? NaN : time;
+    this.isAtStart = false;
+  }
+
+  /** Whether a time is a full date that says something about its neighbours. */
+  private isTrusted(time: number): boolean {
+    if (!(time >= dayMs && time <= this.clock.futureMs)) return false;
+    const pauseMs = time - Math.max(this.anchorMs || 0, this.jumpedMs || 0);
+    if (pauseMs < 364 * dayMs) return true;
+    // Java's YYYY prints the next year from 26 December on.
+    const date = new Date(time + this.clock.zoneMs);
+    return date.getUTCMonth() < 11 || date.getUTCDate() < 26;
+  }
+
+  /** A journal's header spans all of it, which can be years. The lines are from the end that they are nearer to. */
+  private skipToJournalEnd(guesses: Float64Array, endMs: number): void {
+    if (Number.isNaN(this.clock.journalEndMs)) return;
+    const times = guesses.filter((time) => time < 0).map((time) => this.lastUpTo(-time, endMs));
+    const earliest = times.reduce((one, other) => Math.min(one, other));
+    const fromBeginning = this.chooseYear(-(guesses[0] ?? NaN), endMs) - this.anchorMs;
+    if (endMs - earliest < Math.abs(fromBeginning)) this.anchorMs = times[0] ?? NaN;
+  }
+
+  /** @param endMs a time that the log reaches further down, or NaN */
+  private chooseYear(guess: number, endMs: number): number {
+    const { anchorMs, jumpedMs } = this;
+    const hasJumped = !Number.isNaN(jumpedMs);
+    if (!hasJumped && Math.abs(guess - anchorMs) < dayMs) return guess;
+    const near = this.lastUpTo(guess, anchorMs + halfYearMs - dayMs);
+    const far = hasJumped ? this.lastUpTo(guess, jumpedMs + halfYearMs - dayMs) : NaN;
+    const [time, previous] =
+      Math.abs(far - jumpedMs) < Math.abs(near - anchorMs) ? [far, jumpedMs] : [near, anchorMs];
+    // A step back is a long pause instead, if the log is known to go on that far.
+    const later = time < previous - dayMs ? this.lastUpTo(guess, time + 2 * halfYearMs) : NaN;
+    return later <= endMs + dayMs ? later : time;
+  }
+
+  /** The last occurrence of a date up to a day after `limitMs`, or else the guess itself. */
+  private lastUpTo(guess: number, limitMs: number): number {
+    const { zoneMs, futureMs } = this.clock;
+    const inYear = (year: number): number => {
+      const date = new Date(guess + zoneMs);
+      const month = date.getUTCMonth();
+      date.setUTCFullYear(year);
+      return date.getUTCMonth() === month ? date.getTime() : NaN;
+    };
+    const time = lastBefore(Math.min(limitMs + dayMs, futureMs) + zoneMs, inYear) - zoneMs;
+    return time > guess ? time : guess;
+  }
+}
