@@ -12,6 +12,8 @@ export type AwsErrorKind =
   | 'mfaRefused'
   | 'roleRefused'
   | 'unknownKey'
+  | 'malformedKey'
+  | 'invalidCharacter'
   | 'wrongSignature'
   | 'clockSkew'
   | 'accessDenied'
@@ -87,6 +89,9 @@ const kindByName: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKi
   ['InvalidAccessKeyId', 'unknownKey'],
   ['AuthFailure', 'unknownKey'],
   ['OptInRequired', 'unknownKey'],
+  ['IncompleteSignature', 'malformedKey'],
+  ['IncompleteSignatureException', 'malformedKey'],
+  ['AuthorizationHeaderMalformed', 'malformedKey'],
   ['RequestTimeTooSkewed', 'clockSkew'],
   ['RequestExpired', 'clockSkew'],
   ['RequestInTheFuture', 'clockSkew'],
@@ -146,7 +151,9 @@ export function classifyAwsError(error: AwsError, given: Destination): AwsErrorK
 }
 
 function classifyByName(error: AwsError): AwsErrorKind | undefined {
-  const { name, message, status } = error;
+  const { name, code, message, status } = error;
+  if (code === 'ERR_INVALID_CHAR' && /authorization|security-token/.test(message))
+    return 'invalidCharacter';
   if (name === 'CredentialsProviderError' || name === 'TokenProviderError') {
     return classifyCredentialsError(error);
   }

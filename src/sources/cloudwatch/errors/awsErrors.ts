@@ -13,11 +13,14 @@ import {
 import {
   type ErrorAdvice,
   explainExpiredCredentials,
+  explainInvalidCharacter,
+  explainMalformedKey,
   explainMfaNeeded,
   explainMfaRefused,
   explainMissingCredentials,
   explainRoleRefused,
   explainSignedOut,
+  explainWrongSignature,
 } from './credentialsAdvice';
 import { summarizeAwsError } from './errorSummaries';
 import {
@@ -60,6 +63,7 @@ export function explainAwsError(thrown: unknown, call: AwsCall, profile?: Profil
   const given = chooseAdvice(kind, error, error.signInCall ?? call, profile);
   const { message, remedy, terminal, summary } =
     typeof given === 'string' ? { message: given, remedy: 'retry' as const } : given;
+  if (thrown instanceof Error) dropQuotedRequest(thrown, kind);
   // Names come from files and settings and may contain anything.
   return new HumanError(printable(message, maxSentenceLength), remedy, {
     cause: thrown,
@@ -68,6 +72,19 @@ export function explainAwsError(thrown: unknown, call: AwsCall, profile?: Profil
     connection: call.connection.name,
     nature: natures[kind],
   });
+}
+
+/**
+ * AWS quotes a request that it cannot authenticate, with its session token and whatever was given as the key ID.
+ * That may contain quotes itself, so everything from the first one on is dropped.
+ */
+function dropQuotedRequest(error: Error, kind: AwsErrorKind): void {
+  const { message, stack = '' } = error;
+  const isOfSignature = kind === 'malformedKey' || kind === 'wrongSignature';
+  if (!isOfSignature && !/Authorization header|Credential=/.test(message)) return;
+  error.message = message.replace(/(?:['"]|\b(?:Authorization|Credential)=).*/s, '…');
+  const frames = stack.replace(message, '').split('\n').slice(1);
+  error.stack = [`${error.name}: ${error.message}`, ...frames].join('\n');
 }
 
 const natures: Partial<Record<AwsErrorKind, ErrorNature>> = {
@@ -117,10 +134,12 @@ function chooseAdvice(
         ),
         remedy: 'changeRegion',
       };
+    case 'malformedKey':
+      return explainMalformedKey(profile);
+    case 'invalidCharacter':
+      return explainInvalidCharacter(error, profile);
     case 'wrongSignature':
-      return l10n.t(
-        'AWS does not accept the signature: the secret key does not belong to the access key, or the clock of this computer is wrong. Check the clock, then renew the credentials.',
-      );
+      return explainWrongSignature(profile);
     case 'clockSkew':
       return l10n.t(
         'The clock of this computer differs too much from that of AWS. Set the clock, then try again.',

@@ -166,6 +166,47 @@ export function explainExpiredCredentials(
     : l10n.t('The AWS credentials in use have expired. Renew them, then try again.');
 }
 
+export function explainMalformedKey(profile: ProfileInUse | undefined): ErrorAdvice {
+  return l10n.t(
+    'The access key ID is malformed. Check that {0} holds only the ID, such as AKIAIOSFODNN7EXAMPLE, and no secret or other text.',
+    nameCredential('AWS_ACCESS_KEY_ID', profile),
+  );
+}
+
+export function explainInvalidCharacter(
+  { message }: AwsError,
+  profile: ProfileInUse | undefined,
+): ErrorAdvice {
+  const variable = message.includes('security-token') ? 'AWS_SESSION_TOKEN' : 'AWS_ACCESS_KEY_ID';
+  return describeLineBreak(variable, profile);
+}
+
+export function explainWrongSignature(profile: ProfileInUse | undefined): ErrorAdvice {
+  // The secret is never sent, so a line break in it only spoils the signature.
+  if (profile?.signIn === 'environment' && /\s/.test(process.env.AWS_SECRET_ACCESS_KEY ?? ''))
+    return describeLineBreak('AWS_SECRET_ACCESS_KEY', profile);
+  return l10n.t(
+    'AWS does not accept the signature: the secret key does not belong to the access key, or the clock of this computer is wrong. Check the clock, then renew the credentials.',
+  );
+}
+
+function describeLineBreak(variable: string, profile: ProfileInUse | undefined): string {
+  return l10n.t(
+    'There is a line break or another invalid character in {0}. Remove it. A file with Windows line endings can leave one at the end.',
+    nameCredential(variable, profile),
+  );
+}
+
+/** Names a part of the credentials by its environment variable, or in words if it comes from elsewhere. */
+function nameCredential(variable: string, profile: ProfileInUse | undefined): string {
+  if (profile?.signIn === 'environment') return variable;
+  const sentence =
+    variable === 'AWS_SESSION_TOKEN'
+      ? 'the session token of profile "{0}"'
+      : 'the access key ID of profile "{0}"';
+  return l10n.t(sentence, profile === undefined ? 'default' : sourceProfileName(profile));
+}
+
 export function explainMfaNeeded(
   connection: AwsConnection,
   profile: ProfileInUse | undefined,

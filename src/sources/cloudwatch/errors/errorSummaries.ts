@@ -10,6 +10,8 @@ const summaries: Readonly<Record<AwsErrorKind, readonly [cause: string, retryLab
   mfaRefused: ['MFA code rejected', 'Enter the next code…'],
   roleRefused: ['No access to the role'],
   unknownKey: ['AWS credentials rejected', 'Renew them, then try again'],
+  malformedKey: ['Malformed AWS access key ID', 'Correct it, then try again'],
+  invalidCharacter: ['Line break in AWS credentials', 'Correct them, then try again'],
   wrongSignature: ['Wrong AWS secret key or clock', 'Correct it, then try again'],
   clockSkew: ['System clock is wrong', 'Correct it, then try again'],
   accessDenied: ['No permission'],

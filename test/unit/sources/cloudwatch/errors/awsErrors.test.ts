@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { explainAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
+import { formatErrorForLog } from '../../../../../src/sources/errorText';
 import { HumanError } from '../../../../../src/sources/humanError';
 import {
   plain,
@@ -299,4 +300,38 @@ describe('AWS errors', () => {
     const human = new HumanError('Done.');
     assert.equal(explainAwsError(human, { operation: 'GetLogEvents', connection: plain }), human);
   });
+});
+
+describe('an error that quotes the request', () => {
+  const header = `AWS4-HMAC-SHA256 Credential=it's${secret}/20270101/eu-west-1/logs/aws4_request`;
+  for (const [name, text, said] of [
+    [
+      'IncompleteSignatureException',
+      `'${secret}' not a valid key=value pair in Authorization header: '${header}'.`,
+      /ID is malformed/,
+    ],
+    [
+      'IncompleteSignature',
+      `Credential must have exactly 5 slash-delimited elements, got '${secret}/a/b'`,
+      /ID is malformed/,
+    ],
+    [
+      'IncompleteSignatureException',
+      `Authorization header requires a Date. Authorization=${header}`,
+      /ID is malformed/,
+    ],
+    [
+      'InvalidSignatureException',
+      `The Canonical String should have been\n'POST\nx-amz-security-token:${secret}\n'`,
+      /signature/,
+    ],
+    ['BadRequest', `Invalid Authorization header: "${header}"`, /BadRequest/],
+  ] as const) {
+    it(`keeps it from the message and the log: ${text.slice(0, 30)}`, () => {
+      const human = explainAwsError(service(name, text), { ...readCall, connection: plain });
+      assert.match((human as HumanError).message, said);
+      const logged = formatErrorForLog(human);
+      assert.ok(logged.includes(`Caused by: ${name}`) && !logged.includes(secret), logged);
+    });
+  }
 });
