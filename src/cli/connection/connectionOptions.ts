@@ -23,7 +23,7 @@ import type { AwsConnection } from '../../sources/model/connection';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, listAllStreams } from '../../sources/model/logSource';
 import { type Cluster, clusterFromLogGroup, type StreamName } from '../../sources/model/logGroup';
-import { findWhyUnlogged } from '../../sources/noLogs/unloggedCluster';
+import { explainNameTag, findWhyUnlogged } from '../../sources/noLogs/unloggedCluster';
 import { type CommandArgs, type CliOption, stringValue, stringValues } from '../command';
 import { printNote, type Io } from '../io';
 import { explainMissingChunk } from '../process/missingChunk';
@@ -194,8 +194,10 @@ export async function connectToCloudWatch(
 const unloggedTimeoutMs = 5000;
 
 async function explainUnlogged(source: LogSource, cluster: Cluster): Promise<string | undefined> {
-  if (!cluster.name.startsWith('cluster-')) return undefined;
-  return findWhyUnlogged(source, cluster, AbortSignal.timeout(unloggedTimeoutMs));
+  const signal = AbortSignal.timeout(unloggedTimeoutMs);
+  const mayBeId = cluster.name.startsWith('cluster-');
+  const reason = mayBeId ? await findWhyUnlogged(source, cluster, signal) : undefined;
+  return reason ?? explainNameTag(source, cluster, signal);
 }
 
 /** One for each run, so that it names the credentials once. */

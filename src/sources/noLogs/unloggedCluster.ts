@@ -2,6 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
 import { HumanError } from '../humanError';
+import { defaultLogGroupPrefix } from '../model/connection';
+import { collectPages } from '../model/listPage';
 import type { ClusterFacts } from '../model/healthSource';
 import type { Cluster, LogStream } from '../model/logGroup';
 import type { LogSource } from '../model/logSource';
@@ -39,6 +41,28 @@ export async function findWhyUnlogged(
   const facts = await health?.facts(cluster, signal).catch(() => undefined); // the caller reports the missing group
   const isListed = facts !== undefined && facts.state !== 'DELETED';
   return isListed ? describeUnlogged(facts, cluster.logGroup) : undefined;
+}
+
+/** Gives the ids of the clusters whose `Name` tag was taken for a log group; undefined if there are none. */
+export async function explainNameTag(
+  source: LogSource,
+  { logGroup }: Cluster,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const health = await source.health?.();
+  if (health === undefined) return undefined;
+  const name = logGroup.replace(defaultLogGroupPrefix, '');
+  const clusters = await collectPages(health.allFacts(signal)).catch(() => []); // the caller reports the missing group
+  const ids = clusters.flatMap(({ id, nameTag }) =>
+    nameTag?.toLowerCase() === name.toLowerCase() ? id : [],
+  );
+  if (ids.length === 0) return undefined;
+  return l10n.t(
+    'There is no log group {0}. {1} is the Name tag of {2}. Use the cluster’s id instead, because a tag can change.',
+    logGroup,
+    name,
+    ids.join(', '),
+  );
 }
 
 /** Whether listing a log group's streams failed because there is no such log group. */
