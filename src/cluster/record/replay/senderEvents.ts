@@ -26,6 +26,8 @@ const sentToAll: ReadonlySet<ReplayCommand> = new Set([
 export class SenderEvents {
   /** Following sessions takes time, and only a CN_CLOSE_SESSION needs it. */
   followsSessions = false;
+  /** The opcodes that have deleted keys so far, as printed. */
+  private readonly deletions = new Set<string>();
 
   constructor(private readonly tables: RecordTables) {}
 
@@ -128,11 +130,18 @@ export class SenderEvents {
       case 'tombstone-key':
       case 'change-key': {
         const handle = fields.key || undefined;
+        if (command !== 'change-key') this.deletions.add(fields.facts.opcode);
         // Older firmware does not print which key was shared.
         return (
           (handle !== undefined || command === 'change-key') && this.pairCommand(event, handle)
         );
       }
+      case 'generate-key':
+      case 'import-key':
+        this.tables.copies.addCreation(fields.key, event, this.deletions);
+        if (fields.secondKey !== 0)
+          this.tables.copies.addCreation(fields.secondKey, event, this.deletions);
+        return false;
       case 'extract-key':
       case 'insert-key':
         this.pairKeyCopy(event, fields.key);

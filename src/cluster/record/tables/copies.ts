@@ -23,7 +23,7 @@ interface PendingCommand {
   readonly event: EventRef;
   /** By the cluster's clock: see `BootConnections.aheadUsecs`. */
   readonly time: number;
-  /** The HSMs that have recorded it. */
+  /** The HSMs that have recorded it, or no longer can. */
   hsms: HsmChain;
   /** The previous action on the same target, and the length of that chain. */
   readonly before: PendingCommand | undefined;
@@ -81,6 +81,14 @@ class RecentCommands {
       if (maySame && !includes(pending.hsms, boot.hsmNumber)) return pending;
     }
     return undefined;
+  }
+
+  /** Keeps an HSM's later events from being paired with the commands on a target so far. */
+  exclude(target: CommandTarget, { boot }: HsmEvent): void {
+    for (let pending = this.lastOn(target); pending !== undefined; pending = pending.before) {
+      if (!includes(pending.hsms, boot.hsmNumber))
+        pending.hsms = { hsm: boot.hsmNumber, others: pending.hsms };
+    }
   }
 
   add(target: CommandTarget, event: HsmEvent, by: string | undefined): void {
@@ -160,6 +168,15 @@ export class Copies {
     original.hsms = { hsm: event.boot.hsmNumber, others: original.hsms };
     this.add(event.ref, original.event);
     return original;
+  }
+
+  /**
+   * Records that an HSM generated or imported a key. Its deletion there is no copy of an earlier one: session keys on
+   * two HSMs can have one handle.
+   * @param deletions the opcodes that delete keys
+   */
+  addCreation(handle: ExactNumber, event: HsmEvent, deletions: Iterable<string>): void {
+    for (const opcode of deletions) this.commands.get(opcode)?.exclude(handle, event);
   }
 
   /** Records that a key was extracted. Its insertion may seem earlier, if that HSM's clock is behind. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { auditLog, loginOf } from '../../../extension/auditTexts';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk } from '../fakeIo';
 
@@ -97,5 +98,33 @@ describe('the legend of life', () => {
   it('names the time zone, and the option that lists every event', async () => {
     assert.equal(await legendFor(), 'Times are UTC. --all lists every event.');
     assert.equal(await legendFor('--local'), 'Times are local. --all lists every event.');
+  });
+});
+
+describe('the deletions of one handle on two HSMs', () => {
+  async function countDeletions(between: string): Promise<readonly number[]> {
+    const script = ['1 a 1.1 GENERATE_KEY 7', '2 a 1.1 DESTROY_OBJECT 7', `4 b 1.1 ${between}`];
+    const texts = scriptedTexts([...script, '5 b 1.1 DESTROY_OBJECT 7']);
+    const files = Object.fromEntries([...texts].map(([name, text]) => [`${name}.log`, text]));
+    const args = ['life', '--key', '7', '--format', 'json', ...Object.keys(files)];
+    const { lives, events } = JSON.parse((await runCommand(args, files)).stdout) as {
+      lives: { deleted: string | null }[];
+      events: { opcode: string }[];
+    };
+    return [
+      events.filter(({ opcode }) => opcode === 'CN_DESTROY_OBJECT').length,
+      lives.filter(({ deleted }) => deleted !== null).length,
+    ];
+  }
+
+  for (const opcode of ['GENERATE_KEY', 'UNWRAP_KEY']) {
+    it(`are two if the second HSM has ${opcode} of it between them`, async () => {
+      assert.deepEqual(await countDeletions(`${opcode} 7`), [2, 2]);
+    });
+  }
+
+  it('are one if it only received a copy, or created another key', async () => {
+    for (const between of ['INSERT_MASKED_OBJECT_USER 7', 'GENERATE_KEY 8'])
+      assert.deepEqual(await countDeletions(between), [1, 1], between);
   });
 });

@@ -59,6 +59,18 @@ describe('the history in a key’s hover', () => {
     );
   });
 
+  it('keeps apart two session keys that have one handle on two HSMs', () => {
+    const set = scripted(
+      '0 a 1.1 UNWRAP_KEY 7',
+      '1 a 1.1 DESTROY_OBJECT 7',
+      '3 b 1.1 GENERATE_KEY 7',
+      '4 b 1.1 DESTROY_OBJECT 7',
+    );
+    assert.match(historyAt(set, 0, 1).join(), /another key with this handle/);
+    assert.match(historyAt(set, 0, 1).join(), /Deleted on 4/);
+    assert.match(historyAt(set, 1, 1).join(), /Created on 3/);
+  });
+
   it('ranks creation, the last export and deletion above failures, and those above use', () => {
     const start = ['GENERATE_KEY 7', 'NIST_AES_WRAP 7', 'NIST_AES_WRAP 7', 'WRAP_KEY 7 !198'];
     assert.deepEqual(historyAt(commands(...start, 'TOMBSTONE_OBJECT 7 !198'), 1), [
