@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { flatMapInSteps } from '../series';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import { printable, quoted } from '../../log/text/printable';
@@ -26,6 +27,7 @@ export function* checkContents(
   checkResponses(kinds, findings);
   checkRoles(kinds, findings);
   yield;
+  yield* checkHandles(log, kinds, findings);
   const groups = yield* LineGroups.build(log.table, kinds);
   const short = yield* findShortEvents(log, kinds, groups);
   const cuts = checkCuts(log, kinds, [...joined, ...short], findings);
@@ -144,6 +146,29 @@ function checkRoles(kinds: CheckedKinds, findings: CheckFindings): void {
     'The name and number of this user type are published for different roles. One of them was changed, or the firmware is newer.',
     'The name and number of the user type are published for different roles in {0} events. That is too many for individual edits: firmware may have changed.',
     { field: 'userType' },
+  );
+}
+
+/** The value of a key's or certificate's handle, such as `5.71203948812346E+017`. */
+const roundedHandle = /(?:Key Handle|"object_handle")\s*:\s*"?\d(?:[.,]\d+)?E\+?\d/i;
+const keyPair = Has.privateKey | Has.publicKey;
+
+function* checkHandles(
+  log: AuditLog,
+  kinds: CheckedKinds,
+  findings: CheckFindings,
+): Generator<undefined, void, undefined> {
+  // Such a handle is not indexed, so only the events that lack one need to be read.
+  const lacking = kinds.rowsWhere(({ isCertificate, opcode, logType = '', has }) => {
+    const hasHandles = (has & keyPair) === 0 ? (has & Has.key) !== 0 : (has & keyPair) === keyPair;
+    const isOnKey = isCertificate || /KEY|OBJECT/.test(`${opcode} ${logType}`);
+    return !hasHandles && isOnKey;
+  });
+  findings.addEach(
+    'rounded-handle',
+    yield* flatMapInSteps(lacking, (row) => (roundedHandle.test(log.eventText(row)) ? [row] : [])),
+    'The handle of this event is in exponent form. A spreadsheet rounds long numbers like this, and the lost digits cannot be read. Use the original log.',
+    'The handles of {0} events are in exponent form. A spreadsheet rounds long numbers like this, and the lost digits cannot be read. Use the original log.',
   );
 }
 

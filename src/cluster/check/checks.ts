@@ -113,6 +113,12 @@ export const checks = freezeRows([
     'Name and number of a user type disagree',
     'The firmware is newer than the documentation',
   ),
+  check(
+    'rounded-handle',
+    'warning',
+    'A handle is in exponent form',
+    'A spreadsheet saved the file. Use the original log',
+  ),
   check('cut-event', 'warning', 'An event is cut short', 'The log is still being written'),
   check(
     'added-line',

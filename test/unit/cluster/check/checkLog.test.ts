@@ -4,6 +4,7 @@ import type { CheckOptions, CheckFinding } from '../../../../src/cluster/check/c
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { checkLog, checkLogInSteps } from '../../../../src/cluster/check/checkLog';
 import { type EventFacts, clockText } from '../../../../generators/sample/eventText';
+import { scriptedLogs } from '../../../fixtures/cluster/scriptedLog';
 import { streamLogs, type StreamLog } from '../../../fixtures/streamLogs';
 
 function logOf(texts: readonly string[]): AuditLog {
@@ -515,5 +516,28 @@ describe('the check of a log', () => {
 
   it('finds nothing in an empty log', () => {
     assert.deepEqual(checkLog(AuditLog.of('')), []);
+  });
+});
+
+describe('a handle in exponent form', () => {
+  const findRounded = (text: string) =>
+    alarms(logOf([text])).filter((one) => one.startsWith('rounded-handle'));
+  const certificate = (handle: string): string =>
+    `{"object_handle":${handle},"op_code":"CreateObject","response":"OK","attributes":null,"timestamp":1766570000123}`;
+
+  it('is a warning in a certificate event', () => {
+    for (const handle of ['"5.71203948812346E+017"', '"5,71204E+17"', '5.712039488123457e+17'])
+      assert.deepEqual(findRounded(certificate(handle)), ['rounded-handle@0'], handle);
+  });
+
+  it('is a warning in an audit event', () => {
+    const { text } = scriptedLogs('1 a 1.1 WRAP_KEY 2490377')[0]!.log;
+    assert.deepEqual(findRounded(text), []);
+    assert.deepEqual(findRounded(text.replace('2490377', '2.4904E+06')), ['rounded-handle@0']);
+  });
+
+  it('is not confused with a handle that is whole, absent or otherwise unreadable', () => {
+    for (const handle of ['571203948812345678', 'null', '"#VALUE!"'])
+      assert.deepEqual(alarms(logOf([certificate(handle)])), [], handle);
   });
 });
