@@ -97,7 +97,9 @@ export function formatSpreadsheetClient(
 /** Where the list separator is a semicolon, Excel begins a cell after one, even between our quotes. */
 const formulaAfterSemicolon = /;(?=[ "]*[=+\-@])/g;
 
-function formatCells(...cells: readonly (string | undefined)[]): string {
+/** @param time in ISO 8601, which spreadsheets keep as text. They take it for a date without its `T`, fraction and zone. */
+function formatCells(time: string | undefined, ...others: readonly (string | undefined)[]): string {
+  const cells = [time?.replace(/T(.{8}).*/, ' $1'), ...others, time];
   const safe = cells.map((cell = '') => csvCell(cell.replace(formulaAfterSemicolon, ";'")));
   return `${safe.join(',')}\r\n`;
 }

@@ -16,6 +16,16 @@ const clientLabels = /HSM.(?:Return|Error)|(?:session|key|object)[ _-]?handle/gi
 /** Anyone can try a user name that looks like labels, but it is too short for an event. */
 const userCell = /(?<=[,;\t])(?:"[^"\n]{1,40}"|[^,;\t\n]{1,40})(?=[,;\t]"?(?:yes|no)"?[,;\t])/i;
 
+/** The times in the first and the last cell of a row that ends as ours do. Beside an opcode, they look like an event's. */
+const ownEnding = /(?:success|failure|unknown)[" ]*[,;\t][" ]*\w*[" ]*(?:[,;\t].{0,40})?$/i;
+const outerTimes = /(?<=^.{0,40})\d\d:\d\d:\d\d|\d\d:\d\d:\d\d(?=[^,;\t]{0,20}$)/g;
+
+/** Removes what our rows have in common with events. */
+function stripOwnCells(row: string): string {
+  const untimed = ownEnding.test(row) ? row.replace(outerTimes, '') : row;
+  return untimed.replace(userCell, '').replace(clientLabels, '');
+}
+
 /** @throws SkippedFile if a file, which is opened again for this, holds nothing but an exported table */
 export async function skipExportedTable(
   file: string,
@@ -39,7 +49,7 @@ export async function skipExportedTable(
 async function hasOnlyRows(opened: OpenedLog): Promise<boolean> {
   let [unfinished, text] = ['', ''];
   const accepts = (rows: readonly string[]): boolean => {
-    const rest = rows.map((row) => `${row.replace(userCell, '').replace(clientLabels, '')}\n`);
+    const rest = rows.map((row) => `${stripOwnCells(row)}\n`);
     // The overlap finds an event that two chunks share.
     text = text.slice(-2048) + rest.join('');
     return rows.every(isSpreadsheetRow) && !mayHoldEvents(text);

@@ -1,9 +1,12 @@
 /** No column is named as a field of an event, such as `Opcode`, or the rows would be read as events. */
-export const spreadsheetHeader = 'Time (UTC),HSM,Who,Inferred,What happened,Outcome,HSM opcode\r\n';
+export const spreadsheetHeader =
+  'Time (UTC),HSM,Who,Inferred,What happened,Outcome,HSM opcode,Exact time (UTC)\r\n';
 
-// A spreadsheet may save the table again with other separators, quotes and time zones.
+// A spreadsheet may save the table again with other separators and quotes. Older tables lack the last column.
 const headerStart = /^\W{0,4}Time \(UTC\)\W+HSM\W+Who\W+Inferred\W+What happened\W+Outcome\W/i;
-const rowStart = /^[" ]?(?:[\d-]{10}[T ][\d:.]{15}(?:Z|[+-][\d:]{4,5}))?[" ]?[,;\t]/;
+/** A time in any format that a spreadsheet shows, such as `12/31/26 11:58 PM`, `Dec-26`, `46387.99` or `###`, or none. */
+const rowStart =
+  /^[" ]{0,3}(?:[^",;\t\d]{0,24}[\d#][^",;\t]{0,40}|\p{L}{2,12}\.?(?=, ))?[" ]{0,3}[,;\t]/u;
 const outcomeCell = /[,;\t][" ]{0,2}(?:success|failure|unknown)\b/i;
 
 /** Whether a line is a row of an exported table, its header, or a row without any text. */

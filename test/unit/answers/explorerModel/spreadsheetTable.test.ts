@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, readdir, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { parse } from 'csv-parse/sync';
@@ -7,6 +7,7 @@ import {
   formatSpreadsheetClient,
   SpreadsheetTable,
 } from '../../../../src/answers/explorerModel/spreadsheetTable';
+import { mayHoldEvents } from '../../../../src/answers/input/fileContent';
 import type { NamedLog } from '../../../../src/answers/input/namedLog';
 import { FileReading } from '../../../../src/answers/loaders/fileReading';
 import { LogSet } from '../../../../src/answers/logSet/logSet';
@@ -50,10 +51,10 @@ describe('the table for a spreadsheet', () => {
 
   it('says of each event when and where it happened, who did it, and how it ended', () => {
     assert.deepEqual(eventRows(scriptedLogs(...script)), [
-      '2026-03-02T08:00:01.000007Z,hsm-aaaaaaaaaaa,bob,no,Logged in,success,CN_LOGIN\r\n',
-      '2026-03-02T08:00:02.000000Z,hsm-aaaaaaaaaaa,bob,yes,Exported key 7,success,CN_WRAP_KEY\r\n',
-      '2026-03-02T08:00:03.000000Z,hsm-bbbbbbbbbbb,eve,no,Login failed · wrong password,failure,CN_LOGIN\r\n',
-      '2026-03-02T08:00:04.000000Z,hsm-bbbbbbbbbbb,,,Deleted key 8,success,CN_DESTROY_OBJECT\r\n',
+      '2026-03-02 08:00:01,hsm-aaaaaaaaaaa,bob,no,Logged in,success,CN_LOGIN,2026-03-02T08:00:01.000007Z\r\n',
+      '2026-03-02 08:00:02,hsm-aaaaaaaaaaa,bob,yes,Exported key 7,success,CN_WRAP_KEY,2026-03-02T08:00:02.000000Z\r\n',
+      '2026-03-02 08:00:03,hsm-bbbbbbbbbbb,eve,no,Login failed · wrong password,failure,CN_LOGIN,2026-03-02T08:00:03.000000Z\r\n',
+      '2026-03-02 08:00:04,hsm-bbbbbbbbbbb,,,Deleted key 8,success,CN_DESTROY_OBJECT,2026-03-02T08:00:04.000000Z\r\n',
     ]);
   });
 
@@ -72,7 +73,7 @@ describe('the table for a spreadsheet', () => {
 
   it('leaves the time empty if an event has none', () => {
     const log = AuditLog.of('Sequence No : 0x1\nOpcode : CN_LOGOUT (0xe)\n');
-    assert.match(eventRows([{ name: 'a', log }]).join(), /^,a,.*,unknown,CN_LOGOUT\r\n$/);
+    assert.match(eventRows([{ name: 'a', log }]).join(), /^,a,.*,unknown,CN_LOGOUT,\r\n$/);
   });
 
   it('has a row for each client line, without its password', () => {
@@ -83,9 +84,9 @@ describe('the table for a spreadsheet', () => {
     ]);
     assert.match(
       failed!,
-      /^2026-03-12T03:12:07\.140000Z,,app\.log,,"C_OpenSession failed.*",failure,\r\n$/,
+      /^2026-03-12 03:12:07,,app\.log,,"C_OpenSession failed.*",failure,,2026-03-12T03:12:07\.140000Z\r\n$/,
     );
-    assert.match(connected!, /Z,hsm-aaaaaaaaaaa,.*,success,\r\n$/);
+    assert.match(connected!, /:07,hsm-aaaaaaaaaaa,.*,success,,\S+Z\r\n$/);
     assert.match(typed!, /loginHSM(?!.*hunter22)/);
   });
 
@@ -136,6 +137,42 @@ describe('a table for a spreadsheet beside its logs @slow', () => {
     return { results, warnings, logs: explored.logs.length, clients: explored.clients.length };
   }
 
+  async function assertSkipped(table: string | Buffer): Promise<void> {
+    const folder = await mkdtemp(path.join(scratch.path, 'logs-'));
+    await writeFile(path.join(folder, 'a.csv'), table);
+    assert.match((await runOnDisk(['audit', folder])).stderr, /skipped: it is a table/);
+  }
+
+  it('is skipped as 0.9.0 wrote it', async () => {
+    await assertSkipped(await readFile('test/fixtures/released/table-0.9.0.csv'));
+  });
+
+  it('is skipped without its last column', async () => {
+    const table = spreadsheetHeader + tables.events().join('');
+    await assertSkipped(table.replace(/,[^,]*\r/g, '\r'));
+  });
+
+  it('is not taken for a log below a title', () => {
+    assert.ok(!mayHoldEvents(`December\r\n${spreadsheetHeader}${tables.events().join('')}`));
+  });
+
+  for (const [time, separator] of [
+    ['3/2/2026 8:00', ','],
+    ['03/02/26 08:00 AM', ','],
+    ['"Mar 2, 2026"', ','],
+    ['"Monday, March 2, 2026"', ','],
+    ['02.03.2026 08:00', ';'],
+    ['46083,33334', ';'],
+    ['2026年3月2日 8時00分', '\t'],
+    ['###', '\t'],
+  ] as const) {
+    it(`is skipped after a spreadsheet has saved its times as ${time}`, async () => {
+      const rows = [...eventRows(scriptedLogs('1 a 1.1 LOGIN bob')), ...clientRows(lines)];
+      const table = (spreadsheetHeader + rows.join('')).replaceAll(',', separator);
+      await assertSkipped(table.replace(/^[\d-]{10} [\d:]{8}/gm, time));
+    });
+  }
+
   it('does not hide a log below its header', async () => {
     const folder = await mkdtemp(path.join(scratch.path, 'logs-'));
     await writeFile(path.join(folder, 'a.csv'), spreadsheetHeader + Object.values(logs)[0]!);
@@ -177,6 +214,7 @@ describe('a table for a spreadsheet beside its logs @slow', () => {
 
     const hidden = {
       'JSON without a line break': table + JSON.stringify({ events: [{ message: log }] }),
+      'a table of another tool': table + '2026-03-02 08:00:01,CN_WRAP_KEY,success\n'.repeat(4),
       'events in a cell': table + inRow(log.replaceAll('\n', ' ')),
       'a line of an event in each row': table + log.split('\n').map(inRow).join(''),
       'packed events in a cell': table + inRow(gzipSync(log).toString('base64')),
