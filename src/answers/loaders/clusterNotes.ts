@@ -149,7 +149,9 @@ export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly Pa
 
 export function cachedUntilNote(untilMs: number): PageNote {
   const time = formatUtc(msToUsecs(untilMs)).slice(0, 16);
-  return warningNote(l10n.t('The cached events are complete until {0} UTC.', time));
+  const text = 'The cached events were fetched up to {0} UTC. Later deliveries are absent.';
+  const title = l10n.t('An event can arrive an hour late, so some from before then may be absent.');
+  return { ...warningNote(l10n.t(text, time)), title };
 }
 
 function readMore(): PageAction {

@@ -27,7 +27,7 @@ describe('Try Again in a tab, after a reload with expired credentials', () => {
     await incomplete.waitFor();
     lab.endpoint.requests.length = 0;
     await window().page.locator('.tab').first().click();
-    await explorer.waitForCoverage(/^16 events.*complete until.*expired/);
+    await explorer.waitForCoverage(/^16 events.*fetched up to.*expired/);
     await until('the safety check has failed', () => operations().includes('LookupEvents'));
     await window().expandTreeRow('prod');
     await window().treeRow('Renew them, restart VS Code');

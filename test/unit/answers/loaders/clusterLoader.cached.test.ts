@@ -111,7 +111,7 @@ describe('a cached cluster that AWS refuses to read @slow', () => {
   }
 
   for (const what of ['everything', 'events'] as const) {
-    it(`has the same incidents days later, and says until when it is complete (${what} refused)`, async () => {
+    it(`has the same incidents days later, and says up to when it was fetched (${what} refused)`, async () => {
       const before = await audit();
       assert.ok(before.incidents.length > 3);
       [nowMs, refused] = [endMs + 3 * dayMs, what];
@@ -120,7 +120,9 @@ describe('a cached cluster that AWS refuses to read @slow', () => {
       assert.deepEqual(incidents, before.incidents);
       assert.deepEqual([verdict.endsAt, verdict.context.nowUsecs], ['log', msToUsecs(endMs)]);
       const time = new Date(endMs).toISOString().slice(0, 16).replace('T', ' ');
-      assert.deepEqual(notes, [`The cached events are complete until ${time} UTC.`]);
+      assert.deepEqual(notes, [
+        `The cached events were fetched up to ${time} UTC. Later deliveries are absent.`,
+      ]);
       assert.deepEqual(loader.unread(), [{ from: endMs, to: endOfTimeMs }]);
 
       refused = 'nothing';
