@@ -17,6 +17,7 @@ import {
   validateNoLabels,
   whereOption,
   formatWhereDiagnosis,
+  formatWhereFault,
 } from '../options/whereOption';
 import { type CommandArgs, type CliOption, stringValue, stringValues } from '../command';
 import {
@@ -136,7 +137,7 @@ export function searchWarnings(args: CommandArgs, { isDiagnosed = false } = {}):
   const diagnosis = isDiagnosed ? '' : formatWhereDiagnosis(diagnoseWithoutEvents(where));
   return [
     ...notes,
-    ...where.faults.map(({ sentence }) => sentence),
+    ...where.faults.map(formatWhereFault),
     ...(diagnosis === '' ? [] : [diagnosis]),
     ...(usesField(where, 'by', 'user')
       ? [

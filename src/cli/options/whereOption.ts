@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { parseSearch } from '../../log/search/parseSearch';
-import { isEmptySearch, needsLabels, type Search } from '../../log/search/search';
+import { isEmptySearch, needsLabels, type Search, type SearchFault } from '../../log/search/search';
 import { fieldsByName, searchFields } from '../../log/search/searchFields';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { type CommandArgs, type CliOption, stringValue, UnusableOption } from '../command';
@@ -34,8 +34,17 @@ export function resolveSearch(
   const search = withLabels(parsed, names);
   const unknown = search.faults.find(({ isUnknownLabel }) => isUnknownLabel);
   if (unknown !== undefined) throw new UnusableOption(unknown.sentence);
-  printNote(io, ...search.faults.map(({ sentence }) => sentence), ...(search.notes ?? []));
+  printNote(io, ...search.faults.map(formatWhereFault), ...(search.notes ?? []));
   return search;
+}
+
+/** A fault's sentence, with the command line's own advice for `incident:`. */
+export function formatWhereFault({ sentence, isIncident, isLeftOut }: SearchFault): string {
+  if (isIncident !== true) return sentence;
+  const fact = isLeftOut
+    ? l10n.t('Only the explorer has the term incident:.')
+    : l10n.t('Only the explorer has the term incident:, so this is searched for as a word.');
+  return `${fact} ${l10n.t('To show an incident, use “cloudhsm-logs audit --incident ID”.')}`;
 }
 
 /** Rejects a search by key label: labels need the whole log, and this command reads part of it. */
@@ -99,7 +108,7 @@ export const whereOption: CliOption = {
   validate(text) {
     const search = parseSearch(text, clockOfNow(msToUsecs(Date.now())));
     const fault = search.faults.find(({ isLeftOut, isReversed }) => isLeftOut && !isReversed);
-    if (fault !== undefined) return l10n.t('is not understood: {0}', fault.sentence);
+    if (fault !== undefined) return l10n.t('is not understood: {0}', formatWhereFault(fault));
     return isEmptySearch(search) ? l10n.t('needs something to search for') : undefined;
   },
 };

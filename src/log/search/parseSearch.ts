@@ -107,6 +107,13 @@ class TermBuilder {
     return [];
   }
 
+  private reportIncident({ from, to }: SyntaxNode, isId: boolean): void {
+    const sentence = isId
+      ? onlyInExplorer()
+      : l10n.t('This is not the whole id of an incident, so it is searched for as a word.');
+    this.faults.push({ from, to, isLeftOut: isId, sentence, isIncident: true });
+  }
+
   private buildLeaf(node: TermNode, isRoot: boolean): readonly Term[] {
     const { text, clock } = this;
     if (node.isOpen === true) this.report(node, l10n.t('The closing quote is missing.'), false);
@@ -117,13 +124,12 @@ class TermBuilder {
       return [this.toTerm(node, { kind: 'any', terms })];
     }
     const id = incidentIn(node);
-    if (id !== undefined) {
-      this.report(node, onlyInExplorer());
-      return [this.toTerm(node, { kind: 'incident', id })];
-    }
+    const isIncident = node.field?.toLowerCase() === 'incident';
+    if (isIncident) this.reportIncident(node, id !== undefined);
+    if (id !== undefined) return [this.toTerm(node, { kind: 'incident', id })];
     const field = searchFieldOf(node.field ?? '');
     if (field === 'since' || field === 'until') return this.addTime({ field, token: node }, isRoot);
-    if (node.field !== undefined && field === undefined)
+    if (node.field !== undefined && field === undefined && !isIncident)
       this.report(node, unknownFieldMessage(node.field), false);
     const wanted = field === undefined ? parseWord(node) : parseValues(field, node);
     if (wanted === undefined) return [];
@@ -230,7 +236,5 @@ function onlyInExplorer(): string {
 }
 
 function unknownFieldMessage(name: string): string {
-  if (name.toLowerCase() === 'incident')
-    return l10n.t('This is not the id of an incident, so it is searched for as a word.');
   return l10n.t('There is no field {0}:, so this is searched for as a word.', name);
 }

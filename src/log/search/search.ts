@@ -15,6 +15,8 @@ export interface SearchFault extends Offsets {
   readonly isUnknownLabel?: true;
   /** Whether it is an end before the start, which may depend on the log. */
   readonly isReversed?: true;
+  /** Whether it is an `incident:` term, which only the explorer can apply. */
+  readonly isIncident?: true;
 }
 
 export interface KeyCondition {
