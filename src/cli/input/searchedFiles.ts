@@ -167,7 +167,7 @@ async function runFirstPass(
   names: SearchedNames,
   needsTimes: boolean,
 ): Promise<LogTimes | undefined> {
-  const [events, lines] = [new BatchTimes(), new BatchTimes()];
+  const [events, lines] = [new BatchTimes(now), new BatchTimes(now)];
   let isLive = false;
   for (const file of files.filter(({ isSingleUse }) => needsTimes || !isSingleUse)) {
     try {

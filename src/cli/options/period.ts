@@ -111,8 +111,8 @@ export function findTypedConflict(args: CommandArgs, nowMs: number): string | un
 }
 
 /** Whether a log reaches into the day before `nowMs` (Unix ms). */
-export function isRecent({ lastUsecs }: LogTimes, nowMs: number): boolean {
-  return Math.abs(nowMs - usecsToMs(lastUsecs)) < dayMs;
+export function isRecent({ lastUsecs, lastCredibleUsecs }: LogTimes, nowMs: number): boolean {
+  return Math.abs(nowMs - usecsToMs(lastCredibleUsecs ?? lastUsecs)) < dayMs;
 }
 
 /** The period for a log that ends now, and for one that ended long ago. */

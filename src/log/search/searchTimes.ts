@@ -1,5 +1,6 @@
 import {
   isInDateRange,
+  nextDateUsecs,
   nextTimeOfDayUsecs,
   parseNamedTime,
   parseTimeBackUsecs,
@@ -30,6 +31,7 @@ export function clockOfLogs(times: LogTimes | undefined, nowUsecs: number): Sear
     nearUsecs: times.lastUsecs,
     firstUsecs: times.firstUsecs,
     lastUsecs: times.lastUsecs,
+    lastCredibleUsecs: times.lastCredibleUsecs,
   };
 }
 
@@ -61,8 +63,8 @@ export function parseSearchUsecs(
 }
 
 /**
- * Parses the end of a range. A time of day and `+10m` are relative to its start. If the start is
- * itself relative, like `2d`, then `04:00` means the most recent 04:00.
+ * Parses the end of a range. A time of day, a date without a year and `+10m` are relative to its start.
+ * If the start is itself relative, like `2d`, then `04:00` means the most recent 04:00.
  * @param start the start as typed
  * @param fromUsecs the parsed start
  */
@@ -77,9 +79,10 @@ export function parseSearchEndUsecs(
   }
   const last = parseSearchUsecs(end, clock);
   const isDistance = isRelativeTime(start, clock);
-  return isDistance && last !== undefined && last > fromUsecs
-    ? last
-    : parseSearchUsecs(end, clock, fromUsecs);
+  if (isDistance && last !== undefined && last > fromUsecs) return last;
+  const usecs = parseSearchUsecs(end, clock, fromUsecs);
+  const isBefore = usecs !== undefined && usecs < fromUsecs;
+  return isBefore ? (nextDateUsecs(end, fromUsecs, clock) ?? usecs) : usecs;
 }
 
 /** Whether a time is relative, like `2h`. */
@@ -88,6 +91,7 @@ export function isRelativeTime(text: string, clock: SearchClock): boolean {
     ...clock,
     nearUsecs: clock.nearUsecs + 1,
     lastUsecs: clock.lastUsecs + 1,
+    lastCredibleUsecs: (clock.lastCredibleUsecs ?? clock.nearUsecs) + 1,
     nowUsecs: clock.nowUsecs + 1,
   };
   const usecs = parseSearchUsecs(text, clock);

@@ -4,6 +4,7 @@ import { isRealDay } from '../syntax/values';
 import { normaliseTimeText, type TypedDate, parseTypedDate } from './typedDate';
 import {
   dayMs,
+  halfYearMs,
   hourSeconds,
   type InclusiveUsecsRange,
   millisecondUsecs,
@@ -23,6 +24,8 @@ export interface TimeContext {
   readonly lastUsecs: number;
   /** Unix µs. Without it, `5 minutes ago` and `yesterday` are rejected. */
   readonly nowUsecs?: number;
+  /** What `2h` counts back from, if that is not `nearUsecs`. See `LogTimes`. */
+  readonly lastCredibleUsecs?: number | undefined;
   /** The zone that `local` refers to, as minutes ahead of UTC. Defaults to the system's. */
   readonly offsetMinutes?: (ms: number) => number;
   /** The zone for times that name none. Defaults to UTC. */
@@ -90,7 +93,8 @@ export function parseNamedTime(text: string, given: TimeContext): NamedTime | un
 
 /** Like `parseInputUsecs`, but an unsigned duration counts back: `2h`, `1d 12h`, `last 2 hours`. */
 export function parseTimeBackUsecs(text: string, context: TimeContext): number | undefined {
-  return parseDurationBackUsecs(text, context.nearUsecs) ?? parseInputUsecs(text, context);
+  const { nearUsecs, lastCredibleUsecs = nearUsecs } = context;
+  return parseDurationBackUsecs(text, lastCredibleUsecs) ?? parseInputUsecs(text, context);
 }
 
 /** Goes back from `fromUsecs` (Unix µs) by an unsigned or negative duration; undefined for other text. */
@@ -108,6 +112,27 @@ export function nextTimeOfDayUsecs(text: string, given: TimeContext): number | u
   if (date === undefined || date.month !== undefined) return undefined;
   const { from } = resolveDate(date, context);
   return from >= context.nearUsecs ? from : resolveDate(date, context, -1).from;
+}
+
+/**
+ * For the end of a range that would precede its start (Unix µs): the next occurrence of a date without a year.
+ * @param endOf picks the moment at which the range ends
+ * @returns undefined for other text, or if the range would last over half a year, as one with swapped dates does
+ */
+export function nextDateUsecs(
+  text: string,
+  fromUsecs: number,
+  given: TimeContext,
+  endOf = (time: NamedTime): number => time.from,
+): number | undefined {
+  const date = parseTypedDate(bareTime(text));
+  const { month, day = 1 } = date ?? {};
+  if (date === undefined || month === undefined || date.year !== undefined) return undefined;
+  const first = new Date(usecsToMs(fromUsecs)).getUTCFullYear();
+  return [first, first + 1]
+    .filter((year) => isRealDay(year, month, day))
+    .map((year) => endOf(resolveDate({ ...date, year }, zoned(text, given))))
+    .find((to) => to > fromUsecs && to - fromUsecs <= msToUsecs(halfYearMs));
 }
 
 /** The zone that a text names (`local` or a UTC offset), if any. */
@@ -249,6 +274,13 @@ function parseRelative(typed: string, { nearUsecs, nowUsecs }: TimeContext): num
 export interface LogTimes {
   readonly firstUsecs: number;
   readonly lastUsecs: number;
+  /** The latest time up to `credibleUntilUsecs`, if any. `2h` counts back from it, so that a misdated line hides nothing. */
+  readonly lastCredibleUsecs?: number | undefined;
+}
+
+/** A logged time after this is misdated, since no zone is a day ahead. */
+export function credibleUntilUsecs(nowMs: number): number {
+  return msToUsecs(nowMs + dayMs);
 }
 
 /**

@@ -4,7 +4,9 @@ import {
   isInDateRange,
   parseDurationBackUsecs,
   maxTimeLength,
+  type NamedTime,
   parseNamedTime,
+  nextDateUsecs,
   nextTimeOfDayUsecs,
   type TimeContext,
 } from './timeInput';
@@ -17,8 +19,8 @@ import type { InclusiveUsecsRange } from './units';
  * - a duration up to the end of the log, regardless of the cursor: `2h`
  * - a single time, for everything since then
  *
- * The end is relative to the start: `23:00 to 01:00` crosses midnight, and `03:00 to +10m` is ten
- * minutes. A zone on either time applies to both. The default is UTC; a trailing `local` selects
+ * The end is relative to the start: `23:00 to 01:00` crosses midnight, `24 Dec to 8 Jan` the new year,
+ * and `03:00 to +10m` is ten minutes. A zone on either time applies to both. The default is UTC; a trailing `local` selects
  * the system's zone.
  * @returns undefined if the text is invalid or the end is before the start
  */
@@ -69,11 +71,17 @@ function parseBothEnds(
   const time = nextTimeOfDayUsecs(end, fromThere);
   if (time !== undefined) return span(first.from, time);
   const to = parseNamedTime(end, fromThere);
-  return to && span(first.from, to.isDay ? to.to : to.from);
+  if (to === undefined) return undefined;
+  const endOf = (named: NamedTime): number => (named.isDay ? named.to : named.from);
+  return (
+    span(first.from, endOf(to)) ??
+    span(first.from, nextDateUsecs(end, first.from, context, endOf) ?? NaN)
+  );
 }
 
 function parseSingleTime(typed: string, context: TimeContext): InclusiveUsecsRange | undefined {
-  const start = parseDurationBackUsecs(typed, Math.max(context.nearUsecs, context.lastUsecs));
+  const end = context.lastCredibleUsecs ?? Math.max(context.nearUsecs, context.lastUsecs);
+  const start = parseDurationBackUsecs(typed, end);
   if (start !== undefined) return span(start, context.lastUsecs);
   const time = parseNamedTime(typed, context);
   if (time === undefined) return undefined;

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { parsePeriodArgs } from '../../../../src/cli/options/period';
 import { validateTimeRange, resolveFetchRange } from '../../../../src/cli/options/timeOption';
 
 const nowMs = Date.UTC(2026, 2, 12, 10, 0, 0);
@@ -83,4 +84,30 @@ describe('a time on the command line', () => {
     assert.equal(errorFor({ since: '2h', until: '1h' }), undefined);
     assert.equal(errorFor({}), undefined);
   });
+});
+
+describe('an end without a year', () => {
+  const newYearMs = Date.parse('2027-01-01T02:00Z');
+  const readPeriods = (since: string, until: string) =>
+    [{ since, until }, { where: `since:"${since}" until:"${until}"` }].map((values) => {
+      const { time, mistake, conflict } = parsePeriodArgs({ operands: [], values }, newYearMs);
+      return (mistake ?? conflict)
+        ? 'refused'
+        : new Date(time.to / 1000).toISOString().slice(0, 10);
+    });
+
+  for (const [since, until, end] of [
+    ['24 Dec', '8 Jan', '2027-01-08'],
+    ['2026-12-24', '8.1. 12:00', '2027-01-08'],
+    ['24 Dec', '25 Jun', '2027-06-25'],
+    ['24 Dec', '26 Jun', 'refused'],
+    ['24 Dec', '20 Dec', 'refused'],
+    ['24 Dec', '24 Dec', 'refused'],
+    ['24 Dec', '8 Jan 2026', 'refused'],
+    ['8 Jan', '24 Dec', '2026-12-24'],
+  ] as const) {
+    it(`is ${end} for ${since} to ${until}, in options and in a search`, () => {
+      assert.deepEqual(readPeriods(since, until), [end, end]);
+    });
+  }
 });

@@ -1,4 +1,8 @@
 import assert from 'node:assert/strict';
+import { whereOption } from '../../../../src/cli/options/whereOption';
+import { formatHsmTime } from '../../../../src/log/containers/fields/eventLines';
+import { clientRecord } from '../../../fixtures/clientLines';
+import { loginText } from '../../../fixtures/loginText';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { clusterStory } from '../../../fixtures/cluster/clusterStory';
 import { recordForms } from '../../../fixtures/containers/recordForms';
@@ -189,5 +193,37 @@ describe('--where', () => {
   it('rejects an invalid value and an incident: term', async () => {
     await assert.rejects(decodeWhere('seq:x'), /mistake/);
     await assert.rejects(decodeWhere('incident:20260417-183124-9f2c'), /mistake/);
+  });
+
+  it('points from incident: to --incident', async () => {
+    const { stderr } = await decodeWhere('incident:00d8');
+    assert.match(stderr, /Only the explorer has the term incident:.*audit --incident ID/);
+    assert.match(whereOption.validate?.('incident:20260417-183124-9f2c') ?? '', /--incident ID/);
+  });
+
+  describe('with a line that is dated in the future', () => {
+    const writers = {
+      'an audit log': (time: string, at: number) =>
+        `${loginText({ sequence: at }).replace(/^Time.*/m, `Time: ${formatHsmTime(BigInt(Date.parse(time)) * 1000n)}`)}\n\n`,
+      'a client log': (time: string) =>
+        `${clientRecord({ time: `${time.slice(0, -1)}:00.000Z` })}\n`,
+    };
+    for (const [kind, write] of Object.entries(writers)) {
+      const findYears = async (search: string, ...times: readonly string[]) => {
+        const lines = await decodeLines({ 'a.log': times.map(write).join('') }, '--where', search);
+        return lines.map((line) => (JSON.parse(line) as Row).time.slice(0, 4)).sort();
+      };
+      const times = ['2023-12-26T10:00Z', '2099-12-28T10:00Z', '2024-01-01T00:40Z'];
+
+      it(`counts back from the last credible time of ${kind}, but keeps its end`, async () => {
+        assert.deepEqual(await findYears('since:2h', ...times), ['2024', '2099']);
+        assert.deepEqual(await findYears('since:end', ...times), ['2099']);
+      });
+
+      it(`counts back from the end of ${kind} if all times are ahead`, async () => {
+        const years = await findYears('since:2h', '2098-01-01T00:00Z', '2099-01-01T00:00Z');
+        assert.deepEqual(years, ['2099']);
+      });
+    }
   });
 });

@@ -120,3 +120,14 @@ describe('the parser of a typed time range', () => {
     }
   });
 });
+
+describe('a typed range across the new year', () => {
+  const nowUsecs = Date.parse('2027-01-01T02:00Z') * 1000;
+  const today = { nearUsecs: nowUsecs, firstUsecs: 0, lastUsecs: nowUsecs, nowUsecs };
+
+  it('ends in the next year, unless its dates are swapped', () => {
+    const range = parseToIso('24 Dec to 8 Jan', today);
+    assert.equal(range, '2026-12-24T00:00:00 2027-01-08T23:59:59.999999');
+    assert.equal(parseToIso('24 Dec to 20 Dec', today), undefined);
+  });
+});
