@@ -8,6 +8,7 @@ import {
   secret,
   service,
   network,
+  defaultProfile,
   deniedMessage,
   type Case,
   readCall,
@@ -334,4 +335,19 @@ describe('an error that quotes the request', () => {
       assert.ok(logged.includes(`Caused by: ${name}`) && !logged.includes(secret), logged);
     });
   }
+});
+
+describe('a signature that is refused', () => {
+  afterEach(() => Reflect.deleteProperty(process.env, 'AWS_SECRET_ACCESS_KEY'));
+
+  it('is put down to a line break in the secret of the environment, if that is in use', () => {
+    process.env.AWS_SECRET_ACCESS_KEY = `${secret}\r`;
+    const explain = (signIn: 'environment' | 'keys'): string => {
+      const call = { ...readCall, connection: plain };
+      const thrown = service('InvalidSignatureException');
+      return (explainAwsError(thrown, call, defaultProfile(signIn)) as HumanError).message;
+    };
+    assert.match(explain('environment'), /line break .* in AWS_SECRET_ACCESS_KEY/);
+    assert.match(explain('keys'), /does not accept the signature/);
+  });
 });
