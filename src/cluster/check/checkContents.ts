@@ -1,12 +1,11 @@
 import * as l10n from '@vscode/l10n';
-import { flatMapInSteps } from '../series';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import { printable, quoted } from '../../log/text/printable';
 import { opcodeByCode, opcodeByName, opcodeDisagrees } from '../../log/reference/opcodes';
 import { findAddedLines } from './addedLines';
 import { findCutEvents, findMissingLabels } from './cutEvents';
-import { Has, roleMismatchBit } from '../../log/scan/shape';
+import { Has, roleMismatchBit, roundedHandleBit } from '../../log/scan/shape';
 import { EventPart, type CheckedKinds } from './eventKinds';
 import type { CheckFindings } from './checkFindings';
 import { LineGroups } from './lineGroups';
@@ -26,8 +25,8 @@ export function* checkContents(
   checkOpcodes(kinds, findings);
   checkResponses(kinds, findings);
   checkRoles(kinds, findings);
+  checkHandles(kinds, findings);
   yield;
-  yield* checkHandles(log, kinds, findings);
   const groups = yield* LineGroups.build(log.table, kinds);
   const short = yield* findShortEvents(log, kinds, groups);
   const cuts = checkCuts(log, kinds, [...joined, ...short], findings);
@@ -149,26 +148,12 @@ function checkRoles(kinds: CheckedKinds, findings: CheckFindings): void {
   );
 }
 
-/** The value of a key's or certificate's handle, such as `5.71203948812346E+017`. */
-const roundedHandle = /(?:Key Handle|"object_handle")\s*:\s*"?\d(?:[.,]\d+)?E\+?\d/i;
-const keyPair = Has.privateKey | Has.publicKey;
-
-function* checkHandles(
-  log: AuditLog,
-  kinds: CheckedKinds,
-  findings: CheckFindings,
-): Generator<undefined, void, undefined> {
-  // Such a handle is not indexed, so only the events that lack one need to be read.
-  const lacking = kinds.rowsWhere(({ isCertificate, opcode, logType = '', has }) => {
-    const hasHandles = (has & keyPair) === 0 ? (has & Has.key) !== 0 : (has & keyPair) === keyPair;
-    const isOnKey = isCertificate || /KEY|OBJECT/.test(`${opcode} ${logType}`);
-    return !hasHandles && isOnKey;
-  });
+function checkHandles(kinds: CheckedKinds, findings: CheckFindings): void {
   findings.addEach(
     'rounded-handle',
-    yield* flatMapInSteps(lacking, (row) => (roundedHandle.test(log.eventText(row)) ? [row] : [])),
-    'The handle of this event is in exponent form. A spreadsheet rounds long numbers like this, and the lost digits cannot be read. Use the original log.',
-    'The handles of {0} events are in exponent form. A spreadsheet rounds long numbers like this, and the lost digits cannot be read. Use the original log.',
+    kinds.rowsWhere(({ bare }) => (bare & roundedHandleBit) !== 0),
+    'A spreadsheet rounds long numbers like this, so the last digits of this handle are lost. Use the original log.',
+    'A spreadsheet rounds long numbers like this, so the last digits of the handles in {0} events are lost. Use the original log.',
   );
 }
 

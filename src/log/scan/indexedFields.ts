@@ -13,7 +13,7 @@ import { findTimeFault, type TimeFault } from '../event/timeFault';
 import type { Segment } from '../syntax/segments';
 import { skipFiller } from '../syntax/filler';
 import { userTypeDisagrees } from '../reference/userTypes';
-import { LacksCode, Has, roleMismatchBit, type DetailField } from './shape';
+import { LacksCode, Has, roleMismatchBit, roundedHandleBit, type DetailField } from './shape';
 import { parseNumber, parseHex, parseNamed, parseResponse, parseTime } from '../syntax/values';
 import { msToBigUsecs } from '../time/units';
 
@@ -47,6 +47,8 @@ export interface IndexedFields extends Partial<Record<DetailField, string>> {
   /** A value of `OutcomeCode`. */
   ended: number;
 }
+
+const exponentForm = /^"?\d(?:[.,]\d+)?E\+?\d+"?$/i;
 
 function noFields(): IndexedFields {
   return {
@@ -125,6 +127,7 @@ function readField(text: string, line: FieldLine, fields: IndexedFields): void {
     case 'publicKey':
     case 'key':
       fields[id] = parseNumber(value());
+      if (fields[id] === undefined && exponentForm.test(value())) fields.bare |= roundedHandleBit;
       return;
     case 'commandType':
     case 'opcode':
@@ -171,6 +174,8 @@ function readCertificate(text: string, segment: Segment, fields: IndexedFields):
   );
   fields.timeUsecs = event.timestamp === undefined ? undefined : msToBigUsecs(event.timestamp);
   fields.key = event.objectHandle ?? undefined;
+  if (event.fields.some(({ id, value }) => id === 'objectHandle' && exponentForm.test(value)))
+    fields.bare |= roundedHandleBit;
   fields.opcode = event.opCode;
   fields.responseText = event.response;
   fields.ended = OutcomeCode[certificateOutcome(event.response)];

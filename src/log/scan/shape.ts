@@ -32,6 +32,9 @@ export const LacksCode = { commandType: 1, opcode: 2, logType: 4, userType: 8 } 
 /** Stored with the `LacksCode` flags: the user type's code is documented for a different user type. */
 export const roleMismatchBit = 16;
 
+/** Stored with them too: a handle is in exponent form, such as `5.71203948812346E+017`. */
+export const roundedHandleBit = 32;
+
 /** Flags for a row's optional fields. Those up to `column` must match assembly/memory.ts. */
 export const Has = {
   sequence: 1,
