@@ -2,6 +2,7 @@ import { lastNotAbove } from '../../log/collections/binarySearch';
 import type { EventColumn } from '../../log/export/decodedColumns';
 import type { Verdict, VerdictEnd } from '../../cluster/findings/verdict';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import { credibleUntilUsecs } from '../../log/time/timeInput';
 import type { UsecsRange } from '../../log/time/units';
 import type { ExploredClients } from './client/exploredClients';
 import type { TimeFormatter } from './timeFormatter';
@@ -73,6 +74,18 @@ export function findTimeEnds({
     })
     .filter(isDate);
   return ends.length === 0 ? undefined : [Math.min(...ends), Math.max(...ends)];
+}
+
+/** `LogTimes.lastCredibleUsecs` of the audit events, or else of the client lines. */
+export function findLastCredibleUsecs({
+  events,
+  clients,
+  format,
+}: ExplorerFacts): number | undefined {
+  const limit = credibleUntilUsecs(format.nowMs());
+  return [events.columns.times.subarray(0, events.length), clients.rows.times]
+    .map((times) => times[lastNotAbove(times.length, (at) => times[at] ?? 0, limit)] ?? NaN)
+    .find(isDate);
 }
 
 /** Whether the logs reach up to the present: they come from a log group, and its newest part was read. */

@@ -15,6 +15,7 @@ import {
   type ExplorerFacts,
   type ExplorerState,
   findLogsEnd,
+  findLastCredibleUsecs,
   findTimeEnds,
   unreadTimesOfHsm,
 } from './explorerFacts';
@@ -358,7 +359,9 @@ export class ExplorerModel {
     const [firstUsecs, last] = findTimeEnds(this.facts) ?? [now, now];
     if (state.live !== 'unavailable') return { ...clockOfNow(now), firstUsecs };
     const lastEvent = events.usecsAt(events.length - 1);
-    return clockOfLogs({ firstUsecs, lastUsecs: isInDateRange(lastEvent) ? lastEvent : last }, now);
+    const lastUsecs = isInDateRange(lastEvent) ? lastEvent : last;
+    const lastCredibleUsecs = findLastCredibleUsecs(this.facts);
+    return clockOfLogs({ firstUsecs, lastUsecs, lastCredibleUsecs }, now);
   }
 
   /**
