@@ -191,7 +191,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     showPage(panel, this.host.extensionUri, 'explorer.js', silentHost);
   }
 
-  /** A text view can keep a cluster loaded, even after its tab has closed. The next explorer must not take that as current. */
+  /** An open text view keeps its cluster loaded. The next explorer must not take that as current. */
   private refreshIfUnshown({ document: { source }, search }: ExplorerTab): void {
     const { loader, loaded } = source.loading;
     const isShown = [...this.tabs.values()].some(({ document }) => document.source === source);

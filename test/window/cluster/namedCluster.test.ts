@@ -62,9 +62,7 @@ describe('a cluster with a Name tag', () => {
   async function showClusters(): Promise<void> {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('ours');
-    await sidebar()
-      .getByText(/^production · 1 HSM/)
-      .waitFor();
+    await sidebar().getByText('production', { exact: true }).waitFor();
   }
 
   async function save(name: string): Promise<string> {
@@ -106,7 +104,10 @@ describe('a cluster with a Name tag', () => {
     await window().pick('Table for a spreadsheet');
     const rows = (await save(`${stream}-table.csv`)).trimEnd().split('\r\n');
     assert.equal(rows.length, 601);
-    assert.ok(rows[1]?.endsWith(`Z,${stream},app,no,Logged in,success,CN_LOGIN`), rows[1]);
+    assert.match(
+      rows[1] ?? '',
+      new RegExp(`^[-\\d]{10} [:\\d]{8},${stream},app,no,Logged in,success,CN_LOGIN,\\S+Z$`),
+    );
     await window().page.setViewportSize({ width: 683, height: 384 });
     const name = explorer.page.getByText(named);
     await until('a small window shows the whole id', async () => {
