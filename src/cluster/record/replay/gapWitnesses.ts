@@ -60,8 +60,11 @@ export class GapWitnesses {
     if (boot.hsmEntry.index < tables.hsms.length - maxWitnesses) return;
     let gap = gaps[boot.nextGapToWitness];
     while (gap !== undefined && gap.toUsecs + delayUsecs <= nowUsecs) {
-      if (gap.boot.hsmEntry !== boot.hsmEntry && boot.unbrokenSinceUsecs <= gap.fromUsecs)
-        this.witness(gap);
+      // Clients have not yet connected to an HSM that has recorded no login.
+      const hadClients =
+        boot.hsmEntry.firstLoginUsecs - boot.aheadUsecs <= gap.fromUsecs + delayUsecs;
+      const isOther = gap.boot.hsmEntry !== boot.hsmEntry;
+      if (isOther && hadClients && boot.unbrokenSinceUsecs <= gap.fromUsecs) this.witness(gap);
       gap = gaps[++boot.nextGapToWitness];
     }
   }

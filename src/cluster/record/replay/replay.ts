@@ -110,7 +110,14 @@ export class Replay implements EventVisitor {
     if (areSeveral && !(yield* this.clocks.read(events, logs))) return false;
     this.tables.logins.areSlow = this.clocks.areLoginsSlow;
     this.tables.copies.clockErrorUsecs = this.clocks.maxError;
+    const lateUsecs = events
+      .map((one) => this.firstUsecsOf(one))
+      .reduce((least, time) => (time < least ? time : least), this.time);
+    const hasLateEvents = lateUsecs < this.time;
     yield* this.replayBoots(events);
+    // Whether a gap hides a login depends on the order of the events around it.
+    const gapEndUsecs = this.tables.gaps.at(-1)?.to ?? -Infinity;
+    if (hasLateEvents && lateUsecs <= gapEndUsecs + maxLateUsecs) return false;
     this.gaps = this.classifyGaps();
     this.progress = logs.map((log) => {
       const rows = log.table.length;
@@ -202,14 +209,17 @@ export class Replay implements EventVisitor {
     });
   }
 
+  private firstUsecsOf({ rows }: BootEvents): number {
+    return this.logs[rows.logs.at(0)]?.table.timeUsecs(rows.firsts.at(0)) ?? NaN;
+  }
+
   /** Whether a boot's new events come after those already replayed. */
   private follows(events: BootEvents): boolean {
     const { hsm, rebootCounter, rows, isNamed, isOneHsm, sinceUsecs } = events;
     const boot = this.boots.get(bootId(hsm, rebootCounter));
     if (sinceUsecs !== undefined || boot?.renumbered !== undefined) return false;
     const table = this.logs[rows.logs.at(0)]?.table;
-    const time = table?.timeUsecs(rows.firsts.at(0)) ?? NaN;
-    if (time < this.time - maxLateUsecs) return false;
+    if (this.firstUsecsOf(events) < this.time - maxLateUsecs) return false;
     // Copies are not tracked for a single HSM, so a second one needs a new replay.
     if (boot === undefined) return this.hsms.size !== 1 || this.hsms.has(hsm);
     // Nothing is inferred from a mixed boot, so new events cannot invalidate it.

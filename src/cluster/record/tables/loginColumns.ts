@@ -57,6 +57,8 @@ export class LoginColumns {
   /** `known` and `until` by the cluster's clock: see `BootConnections.aheadUsecs`. */
   readonly clusterKnown = new NumberList();
   readonly clusterUntil = new NumberList();
+  /** The highest `clusterKnown` up to each login. One that only its end reveals is added out of order. */
+  readonly latestKnown = new NumberList();
   /** The head of its list of HSM logins: the one recorded first. */
   readonly firstHsmLogin = new IntegerList();
 
@@ -70,6 +72,8 @@ export class LoginColumns {
     known: number,
     event: EventRef,
   ): number {
+    const latest = this.length === 0 ? -Infinity : this.latestKnown.at(this.length - 1);
+    this.latestKnown.add(known - aheadUsecs > latest ? known - aheadUsecs : latest);
     this.account.add(account);
     this.hsm.add(hsm);
     this.known.add(known);

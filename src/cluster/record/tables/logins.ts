@@ -265,8 +265,8 @@ export class LoginTracker {
     const { all } = this;
     // The copy of an earlier login may still have been on its way.
     const from = sinceUsecs - aheadUsecs - this.delayUsecs;
-    for (let login = all.length - 1; login >= 0 && all.clusterKnown.at(login) >= from; login--) {
-      if (this.lacksLogin(hsmNumber, login)) return true;
+    for (let login = all.length - 1; login >= 0 && all.latestKnown.at(login) >= from; login--) {
+      if (all.clusterKnown.at(login) >= from && this.lacksLogin(hsmNumber, login)) return true;
     }
     return false;
   }

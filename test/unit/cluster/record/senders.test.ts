@@ -60,7 +60,14 @@ describe('the sender of a command after a gap', () => {
 
 describe('another HSM as the witness of a gap', () => {
   /** HSM a lacks an event between bob's login and an export. */
-  const withGap = ['0 a 1.1 LOGIN bob', '0 b 1.1 LOGIN bob', '10 a 1.1 -', `20 a 1.1 ${exportKey}`];
+  const withGap = [
+    '0 a 1.1 LOGIN bob',
+    '-9 b 1.1 -',
+    '-9 b 9.1 BACKUP_BEGIN',
+    '0 b 1.1 LOGIN bob',
+    '10 a 1.1 -',
+    `20 a 1.1 ${exportKey}`,
+  ];
   const backup = '9.1 BACKUP_BEGIN';
   const logsWith = (...lines: string[]) => scriptedLogs(...withGap, ...lines);
   const exporter = (record: ClusterRecord): string | undefined => record.senderAt(0, 1).name;
@@ -76,6 +83,12 @@ describe('another HSM as the witness of a gap', () => {
       [`20.1 b ${backup}`, '20.2 b 2.1 LOGIN eve', `30 b ${backup}`],
       undefined,
     ],
+    [
+      'recorded a login during the gap, and then the end of an unseen one',
+      ['10 b 2.1 LOGIN eve', '12 b 3.1 LOGOUT dave', `30 b ${backup}`],
+      undefined,
+    ],
+    ['has recorded no login', [`-5 c ${backup}`, `30 c ${backup}`], undefined],
     ['began its log during the gap', [`15 c ${backup}`, `30 c ${backup}`], undefined],
   ] as const) {
     it(`${name ? 'keeps' : 'withholds'} the name if it ${situation}`, () => {
@@ -91,6 +104,13 @@ describe('another HSM as the witness of a gap', () => {
       [1, 2, 3].map((row) => record.senderAt(0, row).name),
       ['bob', undefined, undefined],
     );
+  });
+
+  it('withholds the name if its events arrive late, and have a login', () => {
+    const early = ['25 a 3.1 LOGIN carol'];
+    const logs = logsWith(...early, '10 b 2.1 LOGIN eve', '25 b 3.1 LOGIN carol');
+    const record = atOnce(ClusterRecord.buildInSteps(logs, new ClusterRecord(logsWith(...early))));
+    assert.equal(exporter(record), undefined);
   });
 
   it('changes the senders of a growing log once it has logged', () => {
