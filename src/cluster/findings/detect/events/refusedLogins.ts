@@ -355,8 +355,10 @@ function findSuccess(series: RefusalSeries, context: AuditContext): Success | un
     if (login === undefined || (!isBack && login.timeUsecs === nextLogin?.timeUsecs)) return [];
     // A search for failures finds no logins, so its results would form one run up to the first that was read.
     const since = unread.readSinceUsecs(login.timeUsecs);
+    const endsSeries =
+      isBack || series.lastUsecs - login.timeUsecs <= context.thresholds.occasionPause;
     const among =
-      isBack || since > login.timeUsecs ? run : run.filter((one) => one.timeUsecs >= since);
+      endsSeries || since > login.timeUsecs ? run : run.filter((one) => one.timeUsecs >= since);
     const created = context.facts.creationUsecsOf(login);
     return {
       login,

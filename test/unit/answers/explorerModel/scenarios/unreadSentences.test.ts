@@ -246,6 +246,16 @@ describe('the sentences of an explorer that has read a part of its cluster', () 
     assert.match(incident!, /eve logged in after at least 5 refusals$/);
   });
 
+  it('still report guesses before the edge of the fetch, if a typo follows their success @slow', () => {
+    const edge = 14 * day;
+    const guesses = [50, 40, 30, 20, 10].map((second) => `${edge - second} a 9.1 LOGIN eve !163`);
+    const after = [`${edge + 10} a 9.1 LOGIN eve`, `${edge + 60} a 8.1 LOGIN eve !163`];
+    const script = [...writeScript({ outage: [0, 0] }), ...guesses, ...after];
+    script.sort((one, other) => parseFloat(one) - parseFloat(other));
+    const { verdict } = partlyReadExplorer(script, { ...firstFetch(14), found: /eve/ }).facts;
+    assert.ok(verdict!.findings.some(({ rule }) => rule.id === 'login-after-failures'));
+  });
+
   it('measure a rate only in the time that was read @slow', () => {
     const unread = [
       [-Infinity, day],
