@@ -139,7 +139,7 @@ export class ClusterLoader implements LogLoader {
   request(action: string, search: Search): void {
     const eventMs = parseReadBeforeAction(action);
     if (eventMs !== undefined) {
-      this.lookBack = planLookBack(this.state, eventMs);
+      this.lookBack = planLookBack({ ...this.state, allowance: this.allowance }, eventMs);
       return;
     }
     this.gaps.push(...parseGapsAction(action));
@@ -225,10 +225,9 @@ export class ClusterLoader implements LogLoader {
   private get state(): ReadingState {
     const { all, logs } = this.streams;
     const { allowance, extent, lookBack } = this;
-    const full = Math.min(allowance, defaultAllowance);
     return {
       streams: all,
-      allowance: { allowance, everything: Infinity, full }[extent],
+      allowance: { allowance, everything: Infinity, full: 0 }[extent],
       lookBack,
       charactersIn: ({ streams, range }) =>
         streams.reduce((sum, { name }) => sum + logs.charactersIn(name, range), 0),

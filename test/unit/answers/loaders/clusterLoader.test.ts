@@ -218,6 +218,7 @@ describe('the logs of a cluster in the explorer', () => {
     await assert.rejects(read(logs, search), /holds 400 MB of a stream at most/);
     assert.match(notesText(logs, search), /^Not read: .*\[Search that time\]$/);
 
+    await read(logs, toSearch('is:failed until:2026-03-12'));
     logs.request(ReadAction.search, search);
     const refusals = (log: string) => log.match(/RET_USER_LOGIN_FAILURE/g)?.length;
     assert.equal(refusals(storedText(await read(logs, search))), refusals(joinMessages(stored)));
