@@ -44,17 +44,23 @@ export class RowYears {
   private isTrusted(time: number): boolean {
     if (!(time >= dayMs && time <= this.clock.futureMs)) return false;
     const pauseMs = time - Math.max(this.anchorMs || 0, this.jumpedMs || 0);
-    if (pauseMs < 364 * dayMs) return true;
+    if (pauseMs < 364 * dayMs || pauseMs > 3 * halfYearMs) return true;
     // Java's YYYY prints the next year from 26 December on.
     const date = new Date(time + this.clock.zoneMs);
     return date.getUTCMonth() < 11 || date.getUTCDate() < 26;
   }
 
-  /** A journal's header spans all of it, which can be years. The lines are from the end that they are nearer to. */
+  /**
+   * A journal's header spans all of it, which can be years. The lines are from the end that they are nearer to. If they
+   * also fit its first months, they must reach its last week.
+   */
   private skipToJournalEnd(guesses: Float64Array, endMs: number): void {
     if (Number.isNaN(this.clock.journalEndMs)) return;
     const times = guesses.filter((time) => time < 0).map((time) => this.lastUpTo(-time, endMs));
     const earliest = times.reduce((one, other) => Math.min(one, other));
+    const latest = times.reduce((one, other) => Math.max(one, other));
+    const fitsBeginning = -(guesses[0] ?? NaN) >= this.anchorMs - dayMs;
+    if (fitsBeginning && endMs - latest > 7 * dayMs) return;
     const fromBeginning = this.chooseYear(-(guesses[0] ?? NaN), endMs) - this.anchorMs;
     if (endMs - earliest < Math.abs(fromBeginning)) this.anchorMs = times[0] ?? NaN;
   }
@@ -68,8 +74,11 @@ export class RowYears {
     const far = hasJumped ? this.lastUpTo(guess, jumpedMs + halfYearMs - dayMs) : NaN;
     const [time, previous] =
       Math.abs(far - jumpedMs) < Math.abs(near - anchorMs) ? [far, jumpedMs] : [near, anchorMs];
-    // A step back is a long pause instead, if the log is known to go on that far.
-    const later = time < previous - dayMs ? this.lastUpTo(guess, time + 2 * halfYearMs) : NaN;
+    if (time > endMs + dayMs && guess <= endMs + dayMs) return this.lastUpTo(guess, endMs);
+    // A step back is a long pause instead, if the log is known to go on that far. Logs that list the newest first step back too.
+    const isPause =
+      time < previous - dayMs && !(time === guess && time >= this.clock.firstMs - dayMs);
+    const later = isPause ? this.lastUpTo(guess, time + 2 * halfYearMs) : NaN;
     return later <= endMs + dayMs ? later : time;
   }
 

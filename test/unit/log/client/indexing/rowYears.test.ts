@@ -68,6 +68,24 @@ describe('the year of a line that has none', () => {
       '2022-06-01',
       '2022-03-11',
     ],
+    'in a reversed excerpt from the first months of a longer journal': [
+      header('2022-03-10', '2023-05-20'),
+      '2022-05-10',
+      '2022-04-11',
+      '2022-03-11',
+    ],
+    'in the logs of two hosts that are joined': [
+      '=2022-01-05',
+      '=2022-06-01',
+      '=2022-11-01',
+      '2022-01-06',
+      '=2022-01-06',
+    ],
+    'after a pause of 18 months that ends in late December': [
+      '=2021-06-03',
+      '=2022-12-28',
+      '2022-12-29',
+    ],
     'in a journal that is followed': [
       '-- Journal begins at Thu 2022-03-10 08:14:02 UTC. --',
       '2022-12-30',
