@@ -28,7 +28,7 @@ const eventLabels = anyOf(
  * spreadsheet has those after its outcome and opcode.
  */
 const eventRows =
-  /^(?:(?![-*|]|.{0,400}(?: {2}|(?:success|failure|unknown)\W{1,5}\w*\W{1,5}[\d-]{10}T[\d:.]{15}Z))(?=.{0,400}\bCN_[A-Z]).{0,400}?\d[ T]\d\d:(?!00:00)\d\d:\d\d(?!\.\d{6}[Z+-]).{0,400}\r?\n){4}/m;
+  /^(?:(?![-*|]|.{0,400}(?: {2}|(?:success|failure|unknown)\W{1,5}CN_\w+\W{1,5}[\d-]{10}T[\d:.]{15}Z))(?=.{0,400}\bCN_[A-Z]).{0,400}?\d[ T]\d\d:(?!00:00)\d\d:\d\d(?!\.\d{6}[Z+-]).{0,400}\r?\n){4}/m;
 
 /** A command type and a session handle in cells, or an entry of an HSM's log stream with any message. */
 const streamEntries =

@@ -152,6 +152,11 @@ describe('a table for a spreadsheet beside its logs @slow', () => {
     await assertSkipped(table.replace(/,[^,]*\r/g, '\r'));
   });
 
+  it('does not excuse another tool’s table that has exact times too', () => {
+    const row = '2026-12-30 10:11:11,CN_DESTROY_OBJECT,success,bob,2026-12-30T10:11:11.123456Z\n';
+    assert.ok(mayHoldEvents(row.repeat(4)));
+  });
+
   it('is not taken for a log below a title', () => {
     assert.ok(!mayHoldEvents(`December\r\n${spreadsheetHeader}${tables.events().join('')}`));
   });
