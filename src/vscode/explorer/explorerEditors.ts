@@ -50,6 +50,8 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     string,
     { readonly source: Promise<ExplorerSource>; users: number }
   >();
+  /** What the tabs that are reading with new settings have been asked for meanwhile. */
+  private readonly reconnections = new Map<ExplorerTab, TabRequest>();
   /** By URI. */
   private readonly openings = new Map<string, Opening>();
   private readonly states: TabStates;
@@ -201,6 +203,21 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
 
   /** Replaces a tab whose connection has changed, once the new settings have brought its events. */
   private async reconnect(
+    panel: vscode.WebviewPanel,
+    tab: ExplorerTab,
+    request: TabRequest,
+  ): Promise<void> {
+    const earlier = this.reconnections.get(tab);
+    if (earlier !== undefined) {
+      Object.assign(earlier, request);
+      return;
+    }
+    const wanted = { ...request };
+    this.reconnections.set(tab, wanted);
+    await this.replaceWhenRead(panel, tab, wanted).finally(() => this.reconnections.delete(tab));
+  }
+
+  private async replaceWhenRead(
     panel: vscode.WebviewPanel,
     tab: ExplorerTab,
     request: TabRequest,

@@ -193,7 +193,8 @@ async function openClusterSource(
       return obstacle === undefined ? of(range) : { ...of(range), contiguousPart };
     },
     dispose: () => {
-      remember({ streams: remembered().streams ?? [] });
+      const { streams = [], nameTag } = remembered();
+      remember({ streams, nameTag });
       vscode.Disposable.from(edits, retried, watch, loading, safety).dispose();
       lifetime.abort();
     },

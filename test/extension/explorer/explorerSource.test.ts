@@ -65,4 +65,14 @@ describe('a cluster’s tab that version 0.9.0 stored', () => {
     for (const source of [first, ...later]) source.dispose();
     assert.deepEqual(names, ['production', undefined]);
   });
+
+  it('keeps that name for a hidden tab when another tab of the cluster closes', async () => {
+    const closed = await open(settings);
+    await closed.listHsms?.(new AbortController().signal);
+    closed.dispose();
+    const hidden = await open(settings);
+    const name = hidden.identify?.()?.nameTag;
+    hidden.dispose();
+    assert.equal(name, 'production');
+  });
 });

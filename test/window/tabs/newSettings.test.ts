@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import { labHsm } from '../../fixtures/labStreams';
-import { editorAction } from '../treeActions';
+import { editorAction, rowAction } from '../treeActions';
 import { labCluster, TabLab } from './tabLab';
 
 describe('Reload Events after an edit of the connection, while the new events are slow', () => {
@@ -39,6 +39,15 @@ describe('Reload Events after an edit of the connection, while the new events ar
     await window().closeAll();
     await progress().waitFor({ state: 'detached' });
     assert.deepEqual(await window().tabs(), []);
+  });
+
+  it('keeps a request that comes while it waits for the user’s return', async () => {
+    const endDelay = await beginReload(10_000);
+    await lab.hide();
+    endDelay();
+    await progress().waitFor({ state: 'detached' });
+    await rowAction(window(), labCluster, 'Show Live Events');
+    await explorer.waitForCoverage(/^4 events.*charges/);
   });
 
   it('does not take the user from another editor, and shows the events on their return', async () => {
