@@ -47,7 +47,7 @@ interface DecodedDocument extends VirtualFile, ViewInput {
 
 /** Logs that the explorer's reader holds for a view until disposed. */
 export interface HeldLogs {
-  /** Whether their connection was edited since they were read. */
+  /** Whether their connection was edited since they were read, or reading them failed. */
   readonly isOutdated: boolean;
   /** @throws HumanError if nothing could be read */
   logs(): Promise<readonly SourceLog[]>;
@@ -161,7 +161,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     return this.documents.get(uri.toString())?.incidentSearch;
   }
 
-  /** Lets a view that the user opens again read from its edited connection. */
+  /** Lets a view that the user opens again read from its edited connection, or try again. */
   async releaseOutdated(uri: vscode.Uri): Promise<void> {
     const held = await this.listHeld(uri);
     if (held.some(({ isOutdated }) => isOutdated)) this.release(uri.toString());

@@ -48,7 +48,9 @@ export class HeldExplorerLogs implements HeldLogs {
   }
 
   get isOutdated(): boolean {
-    return this.document.source.connection?.isOutdated === true;
+    const { connection, loading } = this.document.source;
+    const hasFailed = loading.error !== undefined && loading.loaded.logs.length === 0;
+    return connection?.isOutdated === true || hasFailed;
   }
 
   async logs(): Promise<readonly SourceLog[]> {

@@ -49,12 +49,20 @@ export class LoadedDocuments<Address, Content extends VirtualFile>
     }
   }
 
-  /** Loads a document again and updates its editors. */
+  /** Loads a document again and updates its editors. If that fails, its content stays. */
   async reload(uri: vscode.Uri, signal?: AbortSignal): Promise<Content> {
-    this.loading.delete(uri.toString());
-    const content = await this.open(uri, signal);
-    this.changes.fire(uri);
-    return content;
+    const key = uri.toString();
+    this.loading.delete(key);
+    try {
+      const content = await this.open(uri, signal);
+      this.changes.fire(uri);
+      return content;
+    } catch (error) {
+      const content = this.loaded.get(key);
+      if (content !== undefined && !this.loading.has(key))
+        this.loading.set(key, Promise.resolve(content));
+      throw error;
+    }
   }
 
   dispose(): void {

@@ -2,7 +2,8 @@ import * as vscode from 'vscode';
 import { emptyCell } from '../../log/export/decodedCell';
 import { colourLegend } from '../editor/colours/viewportColours';
 import type { ResultDocuments } from './resultDocuments';
-import { countLineBreaks } from '../streams/editorPositions';
+import { findOpenDocument } from '../platform/openTexts';
+import { countLineBreaks, waitForLineCount } from '../streams/editorPositions';
 import { locateRowEvent, type RowSources } from './rowEvents';
 import { splitTableLine } from '../../log/text/tableCells';
 
@@ -57,6 +58,12 @@ export class ResultDefinitions implements vscode.DefinitionProvider {
     try {
       const location = await locateRowEvent(this.sources, row, abort.signal);
       if (location === undefined) return [];
+      // VS Code may have kept the document of a closed tab, with older text.
+      const kept = findOpenDocument(location.uri);
+      if (kept !== undefined)
+        await this.sources.streams.owners.during([location.uri], () =>
+          waitForLineCount(kept, () => countLineBreaks(location.text)),
+        );
       const originSelectionRange = document.lineAt(line).range;
       const targetLine = countLineBreaks(location.text.slice(0, location.offset));
       const targetRange = new vscode.Range(targetLine, 0, targetLine, 0);

@@ -56,7 +56,12 @@ export class FetchedTimeRange extends FetchedLog {
 
   private async read(signal: AbortSignal, again?: MsRange): Promise<RangeRead> {
     const read = await this.readRange(this.range, signal, again);
-    const { events, unread } = read;
+    const { events, unread, failure } = read;
+    // A cancelled or failed fetch takes no events away.
+    if (events.length < this.eventCount) {
+      signal.throwIfAborted();
+      if (failure !== undefined) throw failure;
+    }
     // Show the error rather than an empty document.
     const [first] = unread;
     if (events.length === 0 && first?.reason !== undefined) throw first.reason;

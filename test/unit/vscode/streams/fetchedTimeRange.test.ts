@@ -124,6 +124,15 @@ describe('a time range of a stream', () => {
     assert.equal(fetched.missing, undefined);
   });
 
+  it('keeps its events if a later fetch fails with fewer', async () => {
+    const result: Partial<RangeRead> = {};
+    const fetched = rangeOf(new MemorySource(events(100), 7), scratch.cache, stream.name, result);
+    await fetched.load();
+    Object.assign(result, { events: events(5, 10), failure: new HumanError('No network.') });
+    await assert.rejects(fetched.loadNewer(), /No network/);
+    assert.equal(fetched.text, text(events(30, 10)));
+  });
+
   it('fetches a part again on request', async () => {
     const source = new MemorySource([...events(20), ...events(70, 30)], 7);
     const fetched = rangeOf(source);
