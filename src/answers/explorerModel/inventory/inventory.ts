@@ -99,6 +99,9 @@ function cellOf(
   };
 }
 
+/** The width of a column that may have such a cell as `orLaterCell`. */
+export const unreadColumnWidth = 140;
+
 /** The cell for the last login or export, if a later one may not have been read. */
 export function orLaterCell(usecs: number, format: TimeFormatter): CellView {
   return {

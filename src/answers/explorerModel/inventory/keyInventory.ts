@@ -29,6 +29,7 @@ import {
   orLaterCell,
   quietText,
   toSearchText,
+  unreadColumnWidth,
 } from './inventory';
 import { groupSessionKeys } from './sessionKeys';
 import type { CellView } from './inventoryViewModel';
@@ -94,7 +95,7 @@ function buildColumns(
     column('origin', { width: 72, grow: 0.5, drop: 6, hasDash: true }),
     column('lastExport', {
       id: 'exported',
-      width: 92,
+      width: known.facts.unread.isEmpty ? 92 : unreadColumnWidth,
       grow: 0.5,
       startsDown: true,
       more: ({ exportLevel, state: { lastExport, isExportUnread } }, { text }) => ({

@@ -25,6 +25,7 @@ import {
   orLaterCell,
   quietText,
   toSearchText,
+  unreadColumnWidth,
 } from './inventory';
 import type { CellView } from './inventoryViewModel';
 import { buildUserGroups } from './userGroups';
@@ -121,7 +122,7 @@ function buildColumns(
     column('role', { width: 94, grow: 0.5 }),
     column('made', { width: 78, grow: 0.7, drop: 2, startsDown: true, more: creatorBelow }),
     column('lastLogin', {
-      width: 98,
+      width: known.facts.unread.isEmpty ? 98 : unreadColumnWidth,
       grow: 0.5,
       startsDown: true,
       hasDash: true,
