@@ -6,9 +6,11 @@ import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
 import { rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
+import { ignoreTimeout } from '../vscodeWindow';
 
 const cluster = 'cluster-showlocal23';
 const stream = labHsm(1);
+const retryMs = 1000;
 /** The browser's private file system stands in for the user's disk. */
 const disk = '(await navigator.storage.getDirectory())';
 
@@ -41,15 +43,13 @@ describe('saving to the computer of a browser with Show Local', () => {
     await page.evaluate(
       `void (window.showSaveFilePicker = async () => ${disk}.getFileHandle('${name}', { create: true }))`,
     );
-    const dialog = page.locator('.quick-input-widget');
-    const button = dialog.getByRole('button', { name: 'Show Local' });
-    await until(
-      'the dialog has read its folder',
-      async () =>
-        (await button.isVisible()) &&
-        (await dialog.locator('input[type="text"]').inputValue()) !== '',
-    );
-    await button.click();
+    const button = page.locator('.quick-input-widget').getByRole('button', { name: 'Show Local' });
+    await button.waitFor();
+    // The dialog ignores a click while it reads its folder.
+    await until('the dialog gives way to the browser’s', async () => {
+      await button.click({ timeout: retryMs }).catch(ignoreTimeout);
+      return button.isHidden();
+    });
   }
 
   function readLocal(name: string): Promise<string> {
