@@ -115,10 +115,10 @@ export class Replay implements EventVisitor {
       .reduce((least, time) => (time < least ? time : least), this.time);
     const hasLateEvents = lateUsecs < this.time;
     yield* this.replayBoots(events);
-    // Whether a gap hides a login depends on the order of the events around it.
-    const gapEndUsecs = this.tables.gaps.at(-1)?.to ?? -Infinity;
-    if (hasLateEvents && lateUsecs <= gapEndUsecs + maxLateUsecs) return false;
     this.gaps = this.classifyGaps();
+    // Whether a gap hides a login depends on the order of the events around it. A filtered log would start anew each time.
+    const gap = this.gaps.findLast(({ looksFiltered }) => !looksFiltered);
+    if (hasLateEvents && gap !== undefined && lateUsecs <= gap.to + maxLateUsecs) return false;
     this.progress = logs.map((log) => {
       const rows = log.table.length;
       return { rows, last: rows === 0 ? '' : rowFingerprint(log, rows - 1) };

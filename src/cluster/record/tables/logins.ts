@@ -221,7 +221,8 @@ export class LoginTracker {
     const { all } = this;
     for (let login = all.length - 1; login >= 0; login--) {
       const known = all.clusterKnown.at(login) + aheadUsecs;
-      if (known < gapStartUsecs - maxDelayUsecs) break;
+      if (all.latestKnown.at(login) + aheadUsecs < gapStartUsecs - maxDelayUsecs) break;
+      if (known < gapStartUsecs - maxDelayUsecs) continue;
       const isOpen = known <= gapEndUsecs && all.isOpen(login) && all.user(login) === user;
       if (isOpen && !this.isRecordedOn(login, hsmNumber)) return login;
     }

@@ -139,3 +139,18 @@ describe('the sender of a deletion that another HSM recorded too', () => {
     assert.equal(deleter('DESTROY_OBJECT'), undefined);
   });
 });
+
+describe('a login that only another HSM recorded', () => {
+  it('ends with its logout, also if an unseen login has ended meanwhile', () => {
+    const { logins } = scriptedRecord(
+      '0 b 1.1 -',
+      '0 b 9.1 BACKUP_BEGIN',
+      '5 a 9.1 BACKUP_BEGIN',
+      '10 a 2.1 -',
+      '10 b 2.1 LOGIN eve',
+      '12 b 3.1 LOGOUT dave',
+      '20 a 2.1 LOGOUT eve',
+    );
+    assert.equal([...logins].filter(({ user }) => user === 'eve').length, 1);
+  });
+});
