@@ -74,7 +74,8 @@ export class RowYears {
     const far = hasJumped ? this.lastUpTo(guess, jumpedMs + halfYearMs - dayMs) : NaN;
     const [time, previous] =
       Math.abs(far - jumpedMs) < Math.abs(near - anchorMs) ? [far, jumpedMs] : [near, anchorMs];
-    if (time > endMs + dayMs && guess <= endMs + dayMs) return this.lastUpTo(guess, endMs);
+    const beforeEnd = time > endMs + dayMs ? this.lastUpTo(guess, endMs) : NaN;
+    if (beforeEnd <= endMs + dayMs && beforeEnd >= this.clock.firstMs - dayMs) return beforeEnd;
     // A step back is a long pause instead, if the log is known to go on that far. Logs that list the newest first step back too.
     const isPause =
       time < previous - dayMs && !(time === guess && time >= this.clock.firstMs - dayMs);
