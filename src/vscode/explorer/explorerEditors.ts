@@ -208,20 +208,14 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     request: TabRequest,
   ): Promise<void> {
     const earlier = this.reconnections.get(tab);
-    if (earlier !== undefined) {
-      Object.assign(earlier, request);
-      return;
-    }
-    const wanted = { ...request };
-    this.reconnections.set(tab, wanted);
-    await this.replaceWhenRead(panel, tab, wanted).finally(() => this.reconnections.delete(tab));
+    // The event of an earlier link belongs to that link's search.
+    const event = request.search === undefined ? earlier?.event : undefined;
+    this.reconnections.set(tab, { ...earlier, event, ...request });
+    if (earlier === undefined)
+      await this.replaceWhenRead(panel, tab).finally(() => this.reconnections.delete(tab));
   }
 
-  private async replaceWhenRead(
-    panel: vscode.WebviewPanel,
-    tab: ExplorerTab,
-    request: TabRequest,
-  ): Promise<void> {
+  private async replaceWhenRead(panel: vscode.WebviewPanel, tab: ExplorerTab): Promise<void> {
     const { uri } = tab.document;
     const successor = await this.openCustomDocument(uri);
     try {
@@ -230,6 +224,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       if (isReady) await waitUntilActive(panel, tab.closed);
       await this.replacing;
       if (tab.isClosed) return;
+      const request = this.reconnections.get(tab) ?? {};
       if (isReady && !successor.source.loading.isSuspended) await this.replace(uri, request);
       else tab.open(request);
     } finally {
