@@ -210,7 +210,7 @@ export class LogSet {
     notes.push(...(yield* this.listingNotes()));
     if (!record.isMixed) return notes;
     const sentence = l10n.t(
-      'a log is incomplete or mixes events of several HSMs without naming them, so missing events cannot be counted and most commands cannot be attributed to a user. Pass the log of each HSM as a separate file.',
+      'a log is incomplete or mixes events of several HSMs without naming them, so missing events cannot be counted and most commands cannot be attributed to a user. Keep the log of each HSM in a separate file.',
     );
     return [...notes, { code: 'mixed', file: undefined, sentence }];
   }
