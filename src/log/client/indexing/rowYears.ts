@@ -1,5 +1,5 @@
 import { dayMs, halfYearMs } from '../../time/units';
-import { lastBefore, type LogClock } from '../lines/lineTimes';
+import { lastBefore, type LogClock, readGuessMs } from '../lines/lineTimes';
 import type { PieceColumns } from './pieceColumns';
 
 /**
@@ -17,19 +17,22 @@ export class RowYears {
     this.anchorMs = clock.firstMs;
   }
 
-  /** Replaces the negative times of `toRowTimeMs`, piece by piece. */
+  /** Replaces the guesses of `toRowTimeMs`, piece by piece. */
   complete({ times, lines }: PieceColumns, firstLine: number): void {
     for (let row = 0, next = 0; row < times.length; row++) {
       const time = times[row] ?? NaN;
-      if (time < 0 && firstLine + (lines[row] ?? 0) < this.clock.firstLine) times[row] = -time;
-      else if (time < 0) {
+      const guess = readGuessMs(time);
+      if (guess === undefined) {
+        if (this.isTrusted(time)) this.follow(time);
+      } else if (firstLine + (lines[row] ?? 0) < this.clock.firstLine) times[row] = guess;
+      else {
         while (next < times.length && (next < row || !this.isTrusted(times[next] ?? NaN))) next++;
         const endMs = times[next] ?? this.clock.journalEndMs;
         if (this.isAtStart) this.skipToJournalEnd(times.subarray(row, next), endMs);
-        times[row] = this.anchorMs = this.chooseYear(-time, endMs);
+        times[row] = this.anchorMs = this.chooseYear(guess, endMs);
         this.jumpedMs = NaN;
         this.isAtStart = false;
-      } else if (this.isTrusted(time)) this.follow(time);
+      }
     }
   }
 
@@ -54,14 +57,16 @@ export class RowYears {
    * A journal's header spans all of it, which can be years. The lines are from the end that they are nearer to. If they
    * also fit its first months, they must reach its last week.
    */
-  private skipToJournalEnd(guesses: Float64Array, endMs: number): void {
+  private skipToJournalEnd(rowTimes: Float64Array, endMs: number): void {
     if (Number.isNaN(this.clock.journalEndMs)) return;
-    const times = guesses.filter((time) => time < 0).map((time) => this.lastUpTo(-time, endMs));
+    const guesses = Array.from(rowTimes).flatMap((time) => readGuessMs(time) ?? []);
+    const [first = NaN] = guesses;
+    const times = guesses.map((guess) => this.lastUpTo(guess, endMs));
     const earliest = times.reduce((one, other) => Math.min(one, other));
     const latest = times.reduce((one, other) => Math.max(one, other));
-    const fitsBeginning = -(guesses[0] ?? NaN) >= this.anchorMs - dayMs;
+    const fitsBeginning = first >= this.anchorMs - dayMs;
     if (fitsBeginning && endMs - latest > 7 * dayMs) return;
-    const fromBeginning = this.chooseYear(-(guesses[0] ?? NaN), endMs) - this.anchorMs;
+    const fromBeginning = this.chooseYear(first, endMs) - this.anchorMs;
     if (endMs - earliest < Math.abs(fromBeginning)) this.anchorMs = times[0] ?? NaN;
   }
 

@@ -32,9 +32,17 @@ export interface LineTimestamp {
   readonly lacksYear?: boolean;
 }
 
-/** The time for a row's column. It is negative if the year is a guess, until `RowYears` has seen it. */
+/** Moves a time beyond all dates. A power of two loses no digit, and a sign would not do for dates before 1970. */
+const guessScale = 2 ** 64;
+
+/** The time for a row's column. If the year is a guess, it is marked until `RowYears` has seen it. */
 export function toRowTimeMs(stamp: LineTimestamp | undefined): number {
-  return stamp?.lacksYear === true ? -stamp.timeMs : (stamp?.timeMs ?? NaN);
+  return stamp?.lacksYear === true ? stamp.timeMs * guessScale : (stamp?.timeMs ?? NaN);
+}
+
+/** The guess in a result of `toRowTimeMs`, Unix ms; undefined if it is none. */
+export function readGuessMs(rowTime: number): number | undefined {
+  return Math.abs(rowTime) >= guessScale ? rowTime / guessScale : undefined;
 }
 
 /** A row that begins with Unix ms, and `journalctl -o short-unix`. */
