@@ -46,6 +46,7 @@ describe('Reload Events after an edit of the connection, while the new events ar
     await lab.hide();
     endDelay();
     await progress().waitFor({ state: 'detached' });
+    await window().showSideBar('CloudHSM');
     await rowAction(window(), labCluster, 'Show Live Events');
     await explorer.waitForCoverage(/^4 events.*charges/);
   });
