@@ -112,9 +112,9 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     const found = this.find(uri, vscode.window.tabGroups.activeTabGroup.viewColumn);
     if (found !== undefined) {
       const [panel, tab] = found;
+      if (tab.document.source.connection?.isOutdated) return this.reconnect(panel, tab, request);
       await openEditorTab(uri, panel.viewColumn);
-      if (tab.document.source.connection?.isOutdated) await this.reconnect(panel, tab, request);
-      else tab.open(request);
+      tab.open(request);
       return;
     }
     const [listed] = findEditorTabs(uri);
@@ -211,8 +211,13 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     // The event of an earlier link belongs to that link's search.
     const event = request.search === undefined ? earlier?.event : undefined;
     this.reconnections.set(tab, { ...earlier, event, ...request });
-    if (earlier === undefined)
-      await this.replaceWhenRead(panel, tab).finally(() => this.reconnections.delete(tab));
+    try {
+      // Only now, because showing the tab lets an earlier call go on.
+      await openEditorTab(tab.document.uri, panel.viewColumn);
+      if (earlier === undefined) await this.replaceWhenRead(panel, tab);
+    } finally {
+      if (earlier === undefined) this.reconnections.delete(tab);
+    }
   }
 
   private async replaceWhenRead(panel: vscode.WebviewPanel, tab: ExplorerTab): Promise<void> {
