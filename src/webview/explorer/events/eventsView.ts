@@ -3,7 +3,7 @@ import { button, hasChangedParts, element, fillPlaceholders } from '../../render
 import { svgIcon } from '../icon';
 import type { PageState, ToPage } from '../messages';
 import type { PageView } from '../pageView';
-import { actionButton, renderRichText } from '../richText';
+import { actionButton, renderParagraph } from '../richText';
 import { Banners, type BannerHost } from './banners';
 import { HistogramView } from './chart';
 import bannersStyle from './banners.css';
@@ -157,7 +157,7 @@ export class EventsView implements PageView<EventsMessage> {
     this.empty.hidden = empty === undefined;
     if (empty === undefined) return;
     this.empty.replaceChildren(
-      element('p', {}, ...renderRichText(empty.content, this.host)),
+      element('p', {}, ...renderParagraph(empty.content, this.host)),
       element('div', {}, ...empty.actions.map((action) => actionButton(action, this.host))),
     );
   }
