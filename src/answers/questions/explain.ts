@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { describeCheck } from '../../cluster/check/checks';
+import { describeEditorRemark } from '../../cluster/check/editorRemarks';
 import {
   describeAuditName,
   explainOpcode,
@@ -55,7 +56,9 @@ export async function explainArguments(
   iso?: IsoFormatter,
 ): Promise<Explanations> {
   if (words.length > 0 && words.every(isCode)) return explainCodes(words);
-  const rules = words.flatMap((word) => describeRule(word) ?? describeCheck(word) ?? []);
+  const rules = words.flatMap(
+    (word) => describeRule(word) ?? describeCheck(word) ?? describeEditorRemark(word) ?? [],
+  );
   if (rules.length > 0 && rules.length === words.length)
     return { descriptions: rules, isExplained: true, unknownCodes: [] };
   const text = words.join(' ');

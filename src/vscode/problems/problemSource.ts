@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { EditorRemarkCode } from '../../cluster/check/editorRemarks';
 
 /** The diagnostic source of the checks. */
 export const problemSource = 'CloudHSM';
@@ -7,16 +8,16 @@ export const problemSource = 'CloudHSM';
 export const findingSource = 'CloudHSM audit';
 
 /** The diagnostic code for a partly loaded stream. */
-export const partlyLoadedCode = 'partly-loaded';
+export const partlyLoadedCode = 'partly-loaded' satisfies EditorRemarkCode;
 
 /** The diagnostic code for a text that may be an excerpt, and so is not fully checked. */
-export const excerptCode = 'excerpt';
+export const excerptCode = 'excerpt' satisfies EditorRemarkCode;
 
 /** The diagnostic code for text outside any event. */
-export const otherTextCode = 'other-text';
+export const otherTextCode = 'other-text' satisfies EditorRemarkCode;
 
 /** The diagnostic code for content that could not be decoded. */
-export const notUnderstoodCode = 'not-understood';
+export const notUnderstoodCode = 'not-understood' satisfies EditorRemarkCode;
 
 /** VS Code's limit per file. */
 export const maxProblems = 1000;

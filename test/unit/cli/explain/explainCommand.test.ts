@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { checks } from '../../../../src/cluster/check/checks';
+import { editorRemarks } from '../../../../src/cluster/check/editorRemarks';
 import { clientRecord, connectingLine } from '../../../fixtures/clientLines';
 import { hostileTexts } from '../../../fixtures/hostileTexts';
 import { auditLog, auditText } from '../../../extension/auditTexts';
@@ -57,6 +59,19 @@ describe('the explain command', () => {
         stdout: `Check ${code}\n  ${title}.\n  When it is harmless: ${harmless}.\n  ${link}\n`,
         stderr: '',
       });
+    }
+  });
+
+  it('explains every code that the manual names, also those that only Problems reports', async () => {
+    const [, section = ''] = readFileSync('docs/checks.md', 'utf8').split(
+      '## What a check reports',
+    );
+    const named = new Set(section.match(/(?<=`)[a-z]+(?:-[a-z]+)+(?=`)|(?<=\(`)[a-z]+(?=`\))/g));
+    assert.deepEqual(named, new Set([...checks, ...editorRemarks].map(({ code }) => code)));
+    for (const name of named) {
+      const { code, stdout } = await explain([name]);
+      assert.equal(code, 0, name);
+      assert.match(stdout, new RegExp(`^(?:Check|Problem) ${name}\\b.*\\n {2}\\S`));
     }
   });
 
