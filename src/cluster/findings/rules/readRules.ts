@@ -192,7 +192,7 @@ function readTimeRange(reader: RuleReader, node: Node): UsecsRange {
   // `Date` takes 30 February for a day in March.
   if (Number.isNaN(from) || !formatUtc(msToUsecs(Date.parse(date))).startsWith(date)) {
     const sentence = l10n.t(
-      '{0} is not a valid time: use 2026-12-31 or 2026-12-31T18:00Z',
+      '{0} is not a valid time: use YYYY-MM-DD, or a time with its zone, as in YYYY-MM-DDT18:00Z',
       quoted(text),
     );
     reader.fail(node, sentence);

@@ -52,6 +52,12 @@ const given =
   (line, reader) =>
     expectation(`${line.replace(/ RULE$/, '')} ${operand}`, reader);
 
+/** The reader's own logs are the sample's here, so the theft's id takes the place of `ID`. */
+const withIncidentId =
+  (expectation: Expectation): Expectation =>
+  (line, reader) =>
+    expectation(line.replace('--incident ID', '--incident 00d8'), reader);
+
 const saves =
   (file: string): Expectation =>
   (text, reader) =>
@@ -232,8 +238,8 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
   'cloudhsm-logs audit --sample': prints(theft),
   'cloudhsm-logs audit exported/': prints(theft),
   'cloudhsm-logs audit archive/': prints(theft),
-  'cloudhsm-logs audit exported/ --incident 00d8': prints(
-    /signing_app exported key 262155, wrapped with key 524400/,
+  'cloudhsm-logs audit exported/ --incident ID': withIncidentId(
+    prints(/signing_app exported key 262155, wrapped with key 524400/),
   ),
   'cloudhsm-logs audit exported/ --fail-on high': exits(1, theft),
   'cloudhsm-logs audit exported/ -o q1.html': writes('q1.html', report),
@@ -267,8 +273,8 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
     writes('deleted.json', /DeleteKey/),
   'cloudhsm-logs audit exported/ created.json deleted.json': prints(/KMS key 00000001/),
 
-  'cloudhsm-logs review exported/ --incident 00d8 --reason "Ticket 4711" --rules cloudhsm-rules.json':
-    writes('cloudhsm-rules.json', /00d8[^]*Ticket 4711/),
+  'cloudhsm-logs review exported/ --incident ID --reason "Ticket 4711" --rules cloudhsm-rules.json':
+    withIncidentId(writes('cloudhsm-rules.json', /00d8[^]*Ticket 4711/)),
   'cloudhsm-logs audit exported/ --rules cloudhsm-rules.json': async (line, reader) => {
     const text = await outputOf(line, reader);
     assert.match(text, /^high +b5c0 /m);
