@@ -18,8 +18,8 @@ export type Fault =
   | { readonly kind: 'dropBeforeAnswer' }
   /** Executes the request, then disconnects halfway through the body. */
   | { readonly kind: 'dropInBody' }
-  /** Delays the response. Combines with other faults. */
-  | { readonly kind: 'latency'; readonly milliseconds: number }
+  /** Delays the response, and then holds it until a promise resolves. Combines with other faults. */
+  | { readonly kind: 'latency'; readonly milliseconds: number; readonly until?: Promise<unknown> }
   /** Pauses halfway through the body. */
   | { readonly kind: 'slowBody'; readonly milliseconds: number }
   /** `InvalidParameterException`, 400: the request's `nextToken` has expired. */
@@ -51,6 +51,8 @@ export interface FaultScope {
 /** The faults of one request. */
 export interface DrawnFaults {
   readonly latencyMs: number;
+  /** What the response waits for after its latency. */
+  readonly holds: readonly Promise<unknown>[];
   readonly fault: Exclude<Fault, { kind: 'latency' }> | undefined;
 }
 
@@ -87,6 +89,17 @@ export class Faults {
     };
   }
 
+  /** Holds back the responses to later requests, and returns a function that sends them and ends the fault. */
+  hold(scope?: FaultScope): () => void {
+    let release = (): void => undefined;
+    const until = new Promise<void>((resolve) => (release = resolve));
+    const disable = this.add({ kind: 'latency', milliseconds: 0, until }, scope);
+    return () => {
+      disable();
+      release();
+    };
+  }
+
   clear(): void {
     this.rules = [];
   }
@@ -98,6 +111,7 @@ export class Faults {
    */
   draw(operation: string, hasToken: boolean, region?: string): DrawnFaults {
     let latencyMs = 0;
+    const holds: Promise<unknown>[] = [];
     let fault: DrawnFaults['fault'];
     for (const rule of this.rules) {
       if (rule.fault.kind !== 'latency' && fault !== undefined) continue;
@@ -105,11 +119,13 @@ export class Faults {
       if (!this.hits(rule, operation, hasToken)) continue;
       rule.left -= 1;
       this.happened += 1;
-      if (rule.fault.kind === 'latency') latencyMs += rule.fault.milliseconds;
-      else fault = rule.fault;
+      if (rule.fault.kind === 'latency') {
+        latencyMs += rule.fault.milliseconds;
+        if (rule.fault.until !== undefined) holds.push(rule.fault.until);
+      } else fault = rule.fault;
     }
     this.rules = this.rules.filter(({ left }) => left > 0);
-    return { latencyMs, fault };
+    return { latencyMs, holds, fault };
   }
 
   private hits(rule: Rule, operation: string, hasToken: boolean): boolean {

@@ -139,9 +139,14 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
     requests.push({ ...request, at: clock.nowMs() });
     const requestId = formatRequestId(requests.length);
     options.onRequest?.(request);
-    const { latencyMs, fault } = faults.draw(request.operation, hasToken(request), request.region);
+    const { latencyMs, holds, fault } = faults.draw(
+      request.operation,
+      hasToken(request),
+      request.region,
+    );
     const wait = latencyMs + (options.latencyMs ?? 0);
     if (wait > 0) await clock.sleep(wait, stopping.signal);
+    if (holds.length > 0) await Promise.all(holds);
     let answer: ServiceAnswer | undefined;
     try {
       answer = missingCall(request, dialect);

@@ -6,8 +6,8 @@ import { until } from '../../host/until';
 import { editorAction, rowAction, rowMenu } from '../treeActions';
 import { labCluster, labFile, type TabLab } from './tabLab';
 
-/** Long enough to close a tab while AWS is asked. */
-const latencyMs = 4000;
+/** Long enough for the extension to react, and for a failed read to start another. */
+const quietMs = 2000;
 
 /** Opens a kind of tab, and returns how to make it fetch again. */
 type OpenTab = (lab: TabLab) => Promise<() => Promise<unknown>>;
@@ -66,7 +66,7 @@ export async function closeDuringFetch(lab: TabLab, kind: TabKind): Promise<void
       /LogEvents|LiveTail|MetricData/.test(operation),
     ).length;
   const before = countReads();
-  endpoint.faults.add({ kind: 'latency', milliseconds: latencyMs });
+  const release = endpoint.faults.hold();
   endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetLogEvents' });
   await fetch();
   if (kind !== 'an explored file') await until('a read begins', () => countReads() > before);
@@ -74,7 +74,10 @@ export async function closeDuringFetch(lab: TabLab, kind: TabKind): Promise<void
   const asked = countReads();
 
   await rm(lab.filePath);
-  await setTimeout(latencyMs);
+  // The extension hears of the closed tab after the window has shown it.
+  await setTimeout(quietMs);
+  release();
+  await setTimeout(quietMs);
   for (const next of [undefined, otherAccount, endpoint]) {
     await lab.connect(next);
     await setTimeout(500);
