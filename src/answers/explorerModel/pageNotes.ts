@@ -9,12 +9,14 @@ export const ReadAction = {
   replaceFiles: 'replaceFiles',
   more: 'more',
   rest: 'rest',
+  /** Only the searched times and streams. */
+  restOfSearch: 'restOfSearch',
   search: 'searchUnread',
   live: 'live',
 } as const;
 
-export function readRestAction(): PageAction {
-  return { id: ReadAction.rest, label: l10n.t('Read the rest') };
+export function readRestAction(extent: 'rest' | 'restOfSearch'): PageAction {
+  return { id: ReadAction[extent], label: l10n.t('Read the rest') };
 }
 
 export function warningNote(text: string, action?: PageAction): PageNote {

@@ -33,6 +33,7 @@ import {
   nextPart,
   nextPartWithin,
   planLookBack,
+  planRestOfSearch,
   type ReadingState,
   TimeSlicer,
 } from './readingPlan';
@@ -147,6 +148,7 @@ export class ClusterLoader implements LogLoader {
       this.refresh = 'due';
       this.lateEvents = 'everywhere';
     } else if (action === ReadAction.rest) this.extent = 'everything';
+    else if (action === ReadAction.restOfSearch) this.lookBack = planRestOfSearch(search);
     else if (action === ReadAction.search) this.searches.ask(search);
     else if (action === ReadAction.more) {
       const read = [this.streams.all, selectStreams(search, this.streams.all)].map((streams) =>

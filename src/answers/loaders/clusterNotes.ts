@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { plainNote, ReadAction, readRestAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageAction, PageNote } from '../explorerModel/viewModel';
-import { type Search, usesField } from '../../log/search/search';
+import { type Search, searchesForUser } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
 import { formatUtc } from '../../log/time/moments';
 import { maxSearchResults } from '../../sources/search/logSearch';
@@ -81,7 +81,7 @@ export function unreadNotes(
   search: Search,
 ): readonly PageNote[] {
   const more = readMore();
-  const lacksCommands = usesField(search, 'by', 'user');
+  const lacksCommands = searchesForUser(search);
   const onlyNamed = l10n.t(
     'In that time, only events that name the user are found, not the other commands that they sent.',
   );
@@ -114,7 +114,8 @@ export function unreadNotes(
 
 /** Lists the unread ranges of a search that CloudWatch cannot filter. */
 export function readRestNotes(unread: readonly MsRange[]): readonly PageNote[] {
-  return [warningNote(unreadSentence(unread), readRestAction()), plainNote('', readMore())];
+  const rest = readRestAction('restOfSearch');
+  return [warningNote(unreadSentence(unread), rest), plainNote('', readMore())];
 }
 
 /** Notes the unread times of streams that the search does not show. Those only add senders and findings. */

@@ -42,9 +42,8 @@ export interface ReadingState {
 export function nextPart(state: ReadingState, search: Search): StreamsRange | undefined {
   const time = toMsRange(search.time);
   const chosen = { ...state, streams: selectStreams(search, state.streams) };
-  const { lookBack } = state;
   return (
-    (lookBack && nextPartWithin({ ...state, allowance: lookBack.allowance }, lookBack.range)) ??
+    (state.lookBack && nextPartOfLookBack(state, state.lookBack)) ??
     nextPartWithin(chosen, time) ??
     nextPartWithin(state, time) ??
     nextPartWithin(state, allTime)
@@ -59,9 +58,11 @@ export function nextPartWithin(state: ReadingState, range: MsRange): StreamsRang
   return unread && charactersRead(state, range) < state.allowance ? unread : undefined;
 }
 
-/** A request to read all streams backwards from a time, whatever is searched. */
+/** A request to read a range backwards, whatever is searched meanwhile. */
 export interface LookBack {
   readonly range: MsRange;
+  /** Limits it to the streams that this search shows. */
+  readonly search?: Search;
   /** Includes what the range had already, so that reading goes on from where it stopped. */
   readonly allowance: number;
 }
@@ -71,6 +72,19 @@ export function planLookBack(state: ReadingState, eventMs: number): LookBack {
   const range = { from: 0, to: eventMs + minuteMs };
   const step = Math.min(state.allowance, defaultAllowance);
   return { range, allowance: charactersRead(state, range) + step };
+}
+
+/** Plans all that a search lacks of its own times and streams. */
+export function planRestOfSearch(search: Search): LookBack {
+  return { range: toMsRange(search.time), search, allowance: Infinity };
+}
+
+function nextPartOfLookBack(
+  state: ReadingState,
+  { range, search, allowance }: LookBack,
+): StreamsRange | undefined {
+  const streams = search === undefined ? state.streams : selectStreams(search, state.streams);
+  return nextPartWithin({ ...state, streams, allowance }, range);
 }
 
 /** The streams that a search's `hsm:` terms name. All, if they name none, as for a guessed HSM. */

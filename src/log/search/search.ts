@@ -176,6 +176,11 @@ export function needsLabels({ terms }: Pick<Search, 'terms'>): boolean {
   );
 }
 
+/** Whether a search asks for the events of a user. A term that excludes one does not count. */
+export function searchesForUser({ terms }: Pick<Search, 'terms'>): boolean {
+  return leavesOf(terms).some((term) => !term.isNot && hasKind(term, 'by', 'user'));
+}
+
 /** The id of the incident that a search is for, if any. */
 export function searchedIncident({ terms }: Pick<Search, 'terms'>): string | undefined {
   return terms.flatMap(({ wanted, isNot }) =>

@@ -127,13 +127,12 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
     });
   }
 
-  it('does not warn of a search for a key', async () => {
-    await find('key:262200');
-    assert.match(
-      notesOf('key:262200').join(),
-      /^Searched by event text only, [^.]*\. \[Read more\]$/,
-    );
-  });
+  for (const search of ['key:262200', 'key:262200 -by:app', 'is:failed -user:app']) {
+    it(`does not warn so of ${search}`, async () => {
+      await find(search);
+      assert.match(notesOf(search).join(), /^Searched by event text only, [^.]*\. \[Read more\]$/);
+    });
+  }
 
   it('has CloudWatch search for the word failed, as an outcome and in names', async () => {
     const { overview } = await find('failed');
@@ -148,6 +147,20 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
     const [{ action } = assert.fail()] = tab.logs.notes(toSearch('cleanup'));
     assert.equal((await find('cleanup', action?.id)).overview.coverage.shown, 6);
     assert.deepEqual(notesOf('cleanup'), []);
+  });
+
+  it('reads the rest of only the searched time and stream', async () => {
+    const [hsm, other] = forgottenDeletion().keys();
+    const search = `cleanup hsm:${hsm} since:2026-03-07 until:2026-03-10`;
+    await find(search);
+    const [{ action } = assert.fail()] = tab.logs.notes(toSearch(search));
+    assert.equal(action?.label, 'Read the rest');
+    await find(search, action.id);
+    const isUnread = (terms: string): boolean =>
+      notesOf(`cleanup ${terms}`).join().startsWith('!Not read');
+    assert.ok(!isUnread(`hsm:${hsm} since:2026-03-07 until:2026-03-10`));
+    assert.ok(isUnread(`hsm:${other} since:2026-03-07 until:2026-03-10`), 'another stream');
+    assert.ok(isUnread(`hsm:${hsm} since:2026-03-12 until:2026-03-13`), 'another time');
   });
 
   it('offers to search for a number as a key, and not for another key', async () => {

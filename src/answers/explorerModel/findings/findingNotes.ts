@@ -95,7 +95,7 @@ export function offerRest({
   unread = [],
 }: ExplorerState): PageAction | undefined {
   const canRead = canFetch && !isReading && unread.length > 0;
-  return canRead ? readRestAction() : undefined;
+  return canRead ? readRestAction('rest') : undefined;
 }
 
 /** Points out mistakes in the team's rules. The section on what was not tested has all of them. */
