@@ -71,7 +71,8 @@ function incidentBanner(located: LocatedIncident, facts: ExplorerFacts): Banner 
   const { incident, search } = located;
   const { level, headline, timeUsecs, isOngoing } = incident;
   const time = format.dayAndTime(timeUsecs);
-  const start = incident.unreadEdges.mayBeOlder ? l10n.t('since at least {0}', time) : time;
+  const openStart = isOngoing ? 'since at least {0}' : '{0} or earlier';
+  const start = incident.unreadEdges.mayBeOlder ? l10n.t(openStart, time) : time;
   return {
     incident: {
       badge: formatLevel(level),

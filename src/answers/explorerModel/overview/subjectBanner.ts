@@ -80,10 +80,12 @@ export function buildSubjectBanner(
   const isWhole = showsAllHsms(subject, history, verdict);
   if (exports.length > 0) {
     const when = exports.slice(0, maxNamed).map((time) => format.date(time));
+    const mayHaveOthers = unread.overlaps(history.made ?? -Infinity, history.deleted ?? Infinity);
+    const onDays = mayHaveOthers ? 'exported at least on {0}' : 'exported on {0}';
     const text =
       exports.length > maxNamed
         ? l10n.t(isWhole ? 'exported {0} times' : 'exported at least {0} times', exports.length)
-        : l10n.t('exported on {0}', [...new Set(when)].join(', '));
+        : l10n.t(onDays, [...new Set(when)].join(', '));
     sentences.push([{ text }]);
   }
   const { ended } = user ?? keys[0] ?? {};

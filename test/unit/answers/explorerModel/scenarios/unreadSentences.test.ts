@@ -136,7 +136,8 @@ function listSentences(model: ExplorerModel): readonly string[] {
 }
 
 const claimKinds = {
-  total: /\d (times|refusals|refused|occasions|open logins?)|\bonly refused|missing events|lacks/i,
+  total:
+    /\d (times|refusals|refused|occasions|open logins?)|\bonly refused|missing events|lacks|^exported on/i,
   rate: /\babout (\d|once)/i,
   beginning: /\bsince\b|\bfirst (refusal|of)|older than/i,
   absence: /\bnever\b|not in (this )?log|\bno (login|routine|other)|filtered|found nothing/i,
@@ -217,6 +218,11 @@ describe('the sentences of an explorer that has read a part of its cluster', () 
     assert.deepEqual(incidentsOf(explore(story, { ...firstFetch(14), found: /!163/ })), [
       'Since at least 10 March, 08:03: settlement was refused at least 576 times in 12 days',
     ]);
+  });
+
+  it('do not say “since” in the banner of an outage that has ended @slow', () => {
+    const [banner] = atOnce(explore({ outage: [8, 15] }, firstFetch(14)).search('')).findings;
+    assert.equal(banner?.incident?.when, '16 March at 08:03 or earlier');
   });
 
   it('say “since” of an outage whose beginning the read time shows @slow', () => {
