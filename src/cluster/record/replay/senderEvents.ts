@@ -128,14 +128,10 @@ export class SenderEvents {
         return this.pairCommand(event, fields.user);
       case 'destroy-key':
       case 'tombstone-key':
-      case 'change-key': {
-        const handle = fields.key || undefined;
-        if (command !== 'change-key') this.deletions.add(fields.facts.opcode);
+        return fields.key !== 0 && this.pairDeletion(event, fields.key);
+      case 'change-key':
         // Older firmware does not print which key was shared.
-        return (
-          (handle !== undefined || command === 'change-key') && this.pairCommand(event, handle)
-        );
-      }
+        return this.pairCommand(event, fields.key || undefined);
       case 'generate-key':
       case 'import-key':
         this.tables.copies.addCreation(fields.key, event, this.deletions);
@@ -152,6 +148,13 @@ export class SenderEvents {
     }
   }
 
+  private pairDeletion(event: ReplayEvent, handle: ExactNumber): boolean {
+    const { opcode } = event.fields.facts;
+    this.deletions.add(opcode);
+    const isCopied = this.tables.copies.addDeletion(handle, event);
+    return this.pairCommand(event, handle, opcode, isCopied);
+  }
+
   private pairKeyCopy(event: ReplayEvent, handle: ExactNumber): void {
     if (handle === 0) return;
     if (event.fields.facts.command === 'extract-key')
@@ -166,11 +169,15 @@ export class SenderEvents {
     this.pairCommand(event, subject, `${fields.facts.opcode} ${fields.facts.responseCode}`);
   }
 
-  /** Whether another HSM already recorded this command. */
+  /**
+   * Whether another HSM already recorded this command.
+   * @param isCopiedKey whether its subject is a key that was copied between HSMs
+   */
   private pairCommand(
     event: ReplayEvent,
     subject: string | ExactNumber | undefined,
     command = event.fields.facts.opcode,
+    isCopiedKey = false,
   ): boolean {
     const { fields, boot, ref } = event;
     const { copies, userIds, witnesses } = this.tables;
@@ -179,8 +186,8 @@ export class SenderEvents {
     const original = copies.pair(command, subject, event, name, hasFailed);
     if (original === undefined) return false;
     // Session keys on two HSMs can have one handle, so the two deletions may have two senders.
-    const mayDiffer = subject === undefined || fields.facts.command === 'destroy-key';
-    if (!mayDiffer && name !== original.by) {
+    const mayBeSessionKey = fields.facts.command === 'destroy-key' && !isCopiedKey;
+    if (subject !== undefined && !mayBeSessionKey && name !== original.by) {
       if (name === undefined) witnesses.set(ref, original.event);
       else witnesses.set(original.event, ref);
     }

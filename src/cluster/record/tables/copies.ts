@@ -122,6 +122,8 @@ export class Copies {
   private readonly extractions = new RecentCommands(copyDelayUsecs);
   /** The insertions that have no matching extraction yet. */
   private readonly insertions = new RecentCommands(copyDelayUsecs);
+  /** By handle: until when it is that of a key which was copied between HSMs, by the cluster's clock. */
+  private readonly copiedUntil = new Map<ExactNumber, number>();
   /** See `HsmClocks.maxError`. */
   clockErrorUsecs = 0;
 
@@ -177,6 +179,18 @@ export class Copies {
    */
   addCreation(handle: ExactNumber, event: HsmEvent, deletions: Iterable<string>): void {
     for (const opcode of deletions) this.commands.get(opcode)?.exclude(handle, event);
+    this.copiedUntil.delete(handle);
+  }
+
+  /**
+   * Records a key's deletion on one HSM.
+   * @returns whether the log shows that the key was copied, so that the other HSMs delete the same key
+   */
+  addDeletion(handle: ExactNumber, { timeUsecs, boot }: HsmEvent): boolean {
+    const until = this.copiedUntil.get(handle);
+    const time = timeUsecs - boot.aheadUsecs;
+    if (until === Infinity) this.copiedUntil.set(handle, time + copyDelayUsecs);
+    return until !== undefined && time <= until;
   }
 
   /** Records that a key was extracted. Its insertion may seem earlier, if that HSM's clock is behind. */
@@ -187,12 +201,14 @@ export class Copies {
       this.add(insertion.event, event.ref);
     }
     this.extractions.add(handle, event, undefined);
+    this.copiedUntil.set(handle, Infinity);
   }
 
   /** Records that a key was inserted, as a copy of its extraction from another HSM. */
   addInsertion(handle: ExactNumber, event: HsmEvent): void {
     const isExtracted = this.extractions.find(handle, event, undefined) !== undefined;
     this.pairAmong(isExtracted ? this.extractions : this.insertions, handle, event, undefined);
+    this.copiedUntil.set(handle, Infinity);
   }
 
   /** Undefined if the event is not a copy. */
