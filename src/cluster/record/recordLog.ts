@@ -1,6 +1,9 @@
-import type { UsecsRange } from '../../log/time/units';
+import { minuteUsecs, type UsecsRange } from '../../log/time/units';
 import type { EventTable } from '../../log/table/eventTable';
 import type { Float64ArrayOf } from '../../log/collections/typedArrays';
+
+/** How far new events may lag behind those already replayed, in µs. */
+export const maxLateUsecs = minuteUsecs;
 
 /** An input log of the record, from one or more HSMs. */
 export interface RecordLog {

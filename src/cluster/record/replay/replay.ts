@@ -2,7 +2,6 @@ import { streamsOf } from '../../../log/table/pieceTally';
 import { hsmIdIn } from '../../../log/syntax/hsmId';
 import { getOrAdd, groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
-import { minuteUsecs } from '../../../log/time/units';
 import { isWidespread } from '../../series';
 import { CommandEvents } from './commandEvents';
 import { nameCopiedLogs } from './copiedLogs';
@@ -12,15 +11,12 @@ import { HsmClocks } from './hsmClocks';
 import { HsmEvents } from './hsmEvents';
 import { HsmEntry, type HsmGap } from '../tables/hsms';
 import { reserveRows } from '../tables/columns';
-import { type EventRef, logOf, type RecordLog } from '../recordLog';
+import { type EventRef, logOf, maxLateUsecs, type RecordLog } from '../recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOfRow, groupEventsByBoot, bootId, type BootEvents } from './bootEvents';
 import { RecordTables } from '../tables/recordTables';
 import { ReplayBoot, type ReplayEvent } from './replayEvent';
 import { UnnamedHsms } from './unnamedHsms';
-
-/** How far new events may lag behind those already replayed, in µs. */
-const maxLateUsecs = minuteUsecs;
 
 const shortLogEvents = 1000;
 

@@ -1,5 +1,5 @@
 import { IntegerList, none, NumberList, unlessNaN } from './columns';
-import type { EventRef } from '../recordLog';
+import { type EventRef, maxLateUsecs } from '../recordLog';
 
 /** A client's login, counted once across all HSMs. */
 export interface Login {
@@ -57,8 +57,11 @@ export class LoginColumns {
   /** `known` and `until` by the cluster's clock: see `BootConnections.aheadUsecs`. */
   readonly clusterKnown = new NumberList();
   readonly clusterUntil = new NumberList();
-  /** The highest `clusterKnown` up to each login. One that only its end reveals is added out of order. */
-  readonly latestKnown = new NumberList();
+  /**
+   * How far the replay had got when each login was added, by the cluster's clock. Unlike `clusterKnown` it is in order,
+   * also for a late login and one that only its end reveals. It steps back only with a clock.
+   */
+  readonly reached = new NumberList();
   /** The head of its list of HSM logins: the one recorded first. */
   readonly firstHsmLogin = new IntegerList();
 
@@ -66,14 +69,17 @@ export class LoginColumns {
     return this.known.length;
   }
 
+  /** @param revealedUsecs the time of the event that shows the login */
   add(
     account: number,
     { hsmNumber: hsm, aheadUsecs }: HsmClock,
     known: number,
     event: EventRef,
+    revealedUsecs = known,
   ): number {
-    const latest = this.length === 0 ? -Infinity : this.latestKnown.at(this.length - 1);
-    this.latestKnown.add(known - aheadUsecs > latest ? known - aheadUsecs : latest);
+    const now = revealedUsecs - aheadUsecs;
+    const before = this.length === 0 ? now : this.reached.at(this.length - 1);
+    this.reached.add(before > now && before - now <= maxLateUsecs ? before : now);
     this.account.add(account);
     this.hsm.add(hsm);
     this.known.add(known);

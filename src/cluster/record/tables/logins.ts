@@ -3,7 +3,7 @@ import { Connection, type BootConnections } from './connections';
 import { copyDelayUsecs } from './copies';
 import { LoginColumns, HsmLoginColumns } from './loginColumns';
 import { IntegerList, none } from './columns';
-import { noEvent, type EventRef, type TimedEvent } from '../recordLog';
+import { maxLateUsecs, noEvent, type EventRef, type TimedEvent } from '../recordLog';
 import { TwinLogins } from './twinLogins';
 
 /** Called for a connection that ended during a gap. */
@@ -202,7 +202,8 @@ export class LoginTracker {
     const { boot } = connection;
     const { sequence, gapEnd, gapEndUsecs, hsmNumber } = boot;
     let login = this.findRecordedElsewhere(boot, user);
-    if (login === none) login = all.add(this.account(user, userType), boot, gapEndUsecs, noEvent);
+    if (login === none)
+      login = all.add(this.account(user, userType), boot, gapEndUsecs, noEvent, end.timeUsecs);
     this.foundLate++;
     all.hsm.set(login, hsmNumber);
     all.end(login, boot, end.timeUsecs);
@@ -221,7 +222,7 @@ export class LoginTracker {
     const { all } = this;
     for (let login = all.length - 1; login >= 0; login--) {
       const known = all.clusterKnown.at(login) + aheadUsecs;
-      if (all.latestKnown.at(login) + aheadUsecs < gapStartUsecs - maxDelayUsecs) break;
+      if (all.reached.at(login) + aheadUsecs < gapStartUsecs - maxDelayUsecs) break;
       if (known < gapStartUsecs - maxDelayUsecs) continue;
       const isOpen = known <= gapEndUsecs && all.isOpen(login) && all.user(login) === user;
       if (isOpen && !this.isRecordedOn(login, hsmNumber)) return login;
@@ -266,7 +267,7 @@ export class LoginTracker {
     const { all } = this;
     // The copy of an earlier login may still have been on its way.
     const from = sinceUsecs - aheadUsecs - this.delayUsecs;
-    for (let login = all.length - 1; login >= 0 && all.latestKnown.at(login) >= from; login--) {
+    for (let login = all.length - 1; login >= 0 && all.reached.at(login) >= from; login--) {
       if (all.clusterKnown.at(login) >= from && this.lacksLogin(hsmNumber, login)) return true;
     }
     return false;
@@ -280,8 +281,10 @@ export class LoginTracker {
   isLateCopyMissingOn({ hsmNumber }: BootConnections, first: number, gapEndUsecs: number): boolean {
     const { all } = this;
     const to = gapEndUsecs + this.delayUsecs;
-    for (let login = first; login < all.length && all.clusterKnown.at(login) <= to; login++) {
-      if (this.lacksLogin(hsmNumber, login)) return true;
+    // In a growing log, it may have arrived after later ones.
+    for (let login = first; login < all.length; login++) {
+      if (all.reached.at(login) > to + maxLateUsecs) break;
+      if (all.clusterKnown.at(login) <= to && this.lacksLogin(hsmNumber, login)) return true;
     }
     return false;
   }

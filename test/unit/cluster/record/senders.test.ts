@@ -113,6 +113,27 @@ describe('another HSM as the witness of a gap', () => {
     assert.equal(exporter(record), undefined);
   });
 
+  it('withholds the name if its events arrive late, also in a log that looks filtered', () => {
+    const skips = Array.from({ length: 8 }, (_, at) => at * 10 - 900).flatMap((second) => [
+      `${second} a 9.1 -`,
+      `${second + 1} a ${backup}`,
+    ]);
+    const early = [
+      ...skips,
+      '-800 b 1.1 -',
+      `-800 b ${backup}`,
+      ...withGap.filter((line) => !line.startsWith('-9 ')),
+      '25 a 3.1 LOGIN carol',
+    ];
+    const before = new ClusterRecord(scriptedLogs(...early));
+    const { hsms } = before;
+    const logs = scriptedLogs(...early, '10 b 2.1 LOGIN eve', '25 b 3.1 LOGIN carol');
+    const record = atOnce(ClusterRecord.buildInSteps(logs, before));
+    assert.equal(record.hsms, hsms, 'the replay goes on');
+    assert.equal(logs[0]!.table.opcode(9), 'CN_WRAP_KEY');
+    assert.equal(record.senderAt(0, 9).name, undefined);
+  });
+
   it('changes the senders of a growing log once it has logged', () => {
     const before = new ClusterRecord(logsWith());
     const { senderVersion, hsms } = before;
@@ -137,6 +158,29 @@ describe('the sender of a deletion that another HSM recorded too', () => {
 
   it('is not taken from there for a session key, since each HSM may have its own', () => {
     assert.equal(deleter('DESTROY_OBJECT'), undefined);
+  });
+
+  /** Older logs delete every key as they do a session key. */
+  function deleterOfCopy(...between: string[]): string | undefined {
+    const record = scriptedRecord(
+      '0 a 1.1 LOGIN bob',
+      '1 a 1.1 GENERATE_KEY 7',
+      '2 a 1.1 EXTRACT_MASKED_OBJECT_USER 7',
+      '2.1 b 2.1 INSERT_MASKED_OBJECT_USER 7',
+      ...between,
+      '100 a 1.1 DESTROY_OBJECT 7',
+      '101 b 2.1 DESTROY_OBJECT 7',
+    );
+    return record.senderAt(1, record.logs[1]!.table.length - 1).name;
+  }
+
+  it('is taken from there for a key that was copied, whatever the opcode', () => {
+    assert.equal(deleterOfCopy(), 'bob');
+  });
+
+  it('is not taken from there once the handle of a copied key is another key’s', () => {
+    assert.equal(deleterOfCopy('50 a 1.1 GENERATE_KEY 7'), undefined);
+    assert.equal(deleterOfCopy('50 a 1.1 DESTROY_OBJECT 7'), undefined);
   });
 });
 
