@@ -17,7 +17,8 @@ const clientLabels = /HSM.(?:Return|Error)|(?:session|key|object)[ _-]?handle/gi
 const userCell = /(?<=[,;\t])(?:"[^"\n]{1,40}"|[^,;\t\n]{1,40})(?=[,;\t]"?(?:yes|no)"?[,;\t])/i;
 
 /** The times in the first and the last cell of a row that ends as ours do. Beside an opcode, they look like an event's. */
-const ownEnding = /(?:success|failure|unknown)[" ]*[,;\t][" ]*\w*[" ]*(?:[,;\t].{0,40})?$/i;
+const ownEnding =
+  /(?:success|failure|unknown)[" ]{0,3}[,;\t][" ]{0,3}\w*[" ]{0,3}(?:[,;\t].{0,40})?$/i;
 const outerTimes = /(?<=^.{0,40})\d\d:\d\d:\d\d|\d\d:\d\d:\d\d(?=[^,;\t]{0,20}$)/g;
 
 /** Removes what our rows have in common with events. */
