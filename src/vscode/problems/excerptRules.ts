@@ -12,6 +12,7 @@ const damageChecks: readonly CheckCode[] = [
   'opcode-mismatch',
   'response-mismatch',
   'role-mismatch',
+  'rounded-handle',
   'cut-event',
 ];
 

@@ -88,6 +88,14 @@ describe('the problems of an excerpt', () => {
     await expectCodes(document, 'excerpt', 'opcode-mismatch');
   });
 
+  it('include a handle that a spreadsheet has rounded', async () => {
+    const text = refusedLogins(8).replace(
+      'Log type',
+      'Key Handle : 5.71203948812346E+017\nLog type',
+    );
+    await expectCodes(await openUntitled(text), 'excerpt', 'rounded-handle');
+  });
+
   it('include the checks and rules whose severity the user has set', async () => {
     await setSetting('cloudhsm.check.rules', {
       'sequence-gap': 'error',
