@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import type { LoadedLogs } from '../../answers/loaders/logLoader';
 import { HumanError } from '../../sources/humanError';
 import { executeCommand } from '../platform/commandIds';
 import { withCancellableProgress } from '../ui/progress';
@@ -13,7 +14,7 @@ import type { ExplorerTab } from './explorerTab';
  */
 export async function readAhead(tab: ExplorerTab, { loading }: ExplorerSource): Promise<boolean> {
   const { connection, loading: former } = tab.document.source;
-  if (former.loaded.logs.every(({ log }) => log.length === 0)) return true;
+  if (!hasEvents(former.loaded)) return true;
   const isStopped = await withCancellableProgress(
     vscode.l10n.t('Reading events with the new settings'),
     async (cancelled) => {
@@ -24,8 +25,9 @@ export async function readAhead(tab: ExplorerTab, { loading }: ExplorerSource): 
   );
   // The user may have edited the connection again, or undone the edit.
   if (isStopped || loading.isSuspended || connection?.isOutdated !== true) return false;
-  const { error } = loading;
-  if (error === undefined) return true;
+  const { error, loaded } = loading;
+  // An error may concern only one stream or client log, and come with every attempt. The new tab shows it.
+  if (error === undefined || hasEvents(loaded)) return true;
   const message = vscode.l10n.t(
     'The connection has changed, and reading with its new settings failed. These are the earlier events. {0}',
     error.message,
@@ -33,4 +35,8 @@ export async function readAhead(tab: ExplorerTab, { loading }: ExplorerSource): 
   former.suspend(new HumanError(message, undefined, { summary: error.summary }));
   offerRemedy(error, () => executeCommand('cloudhsm.searchAgain', tab.document.uri));
   return false;
+}
+
+function hasEvents({ logs }: LoadedLogs): boolean {
+  return logs.some(({ log }) => log.length > 0);
 }
