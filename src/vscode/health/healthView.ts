@@ -77,6 +77,8 @@ export class HealthView {
   private shown: Partial<Record<'page' | 'timeline' | 'failed', ToPage>> = {};
   /** Whether the page says that the connection was edited or removed. */
   private isSuspended = false;
+  /** Whether all parts of what is shown have arrived. */
+  private isComplete = false;
   private hasMetrics = false;
   private hasFailed = false;
   /** Whether the page waits for its first load. Metrics are billed, so a hidden tab reads none. */
@@ -120,7 +122,7 @@ export class HealthView {
       this.abort.abort();
       for (const message of Object.values(this.shown)) this.send(message);
       // The edit may have cut the load short.
-      this.isDue = this.shown.timeline === undefined;
+      this.isDue = !this.isComplete;
       this.loadIfDue();
     }
   }
@@ -149,6 +151,7 @@ export class HealthView {
         });
         this.changeState({});
         this.shown = {};
+        this.isComplete = false;
         this.isDue = true;
         this.loadIfDue();
         return;
@@ -250,6 +253,7 @@ export class HealthView {
         const title = names.filter((name) => name !== undefined).join(' · ');
         this.page = page = buildHealthPage({ ...parts, title, span, range });
         this.shown = { page: { type: 'page', page } };
+        this.isComplete = false;
         this.send({ type: 'page', page });
         showEvents();
       };
@@ -257,6 +261,7 @@ export class HealthView {
         timeline,
         this.showEach(loadHealthParts(health, cluster, range, signal, timeout), showParts),
       ]);
+      if (!signal.aborted) this.isComplete = true;
     } catch (error) {
       if (signal.aborted) return;
       this.fail(asHumanError(error).message);
