@@ -45,13 +45,17 @@ import type { LabelSource } from './listings/labelSource';
 export function registerLanguageFeatures(workbench: Workbench): vscode.Disposable {
   const { decoded, locale } = workbench;
   const viewOf = (uri: vscode.Uri) => decoded.get(uri);
-  const navigation = new DecodedNavigation(viewOf, (uri, log) => decoded.logsOf(uri)[log]?.source);
+  const shownViewOf = (uri: vscode.Uri) => decoded.getShown(uri);
+  const navigation = new DecodedNavigation(
+    shownViewOf,
+    (uri, log) => decoded.logsOf(uri)[log]?.source,
+  );
   return vscode.Disposable.from(
     registerRawLogFeatures(workbench),
     registerProblems(workbench),
     registerTrail(workbench),
     registerQueries(workbench),
-    vscode.languages.registerHoverProvider(decodedLanguage, new DecodedHover(viewOf, locale)),
+    vscode.languages.registerHoverProvider(decodedLanguage, new DecodedHover(shownViewOf, locale)),
     vscode.languages.registerDefinitionProvider(decodedLanguage, navigation),
     vscode.languages.registerReferenceProvider(decodedLanguage, navigation),
     vscode.languages.registerDocumentSymbolProvider(decodedLanguage, new DecodedOutline(viewOf)),

@@ -171,6 +171,12 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     return this.documents.get(uri.toString())?.view;
   }
 
+  /** Like `get`, but undefined while its document has other lines, as when a command fetches several pages. */
+  getShown(uri: vscode.Uri): DecodedView | undefined {
+    const view = this.get(uri);
+    return view && findOpenDocument(uri)?.lineCount === view.lineCount + 1 ? view : undefined;
+  }
+
   /**
    * The distinct logs of all open views, limited to those whose positions match their source
    * document.
@@ -321,8 +327,16 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   /** The logs of a view's last text, with the reason why they could not be read again. */
   private keepLogs(view: vscode.Uri, error: unknown): readonly SourceLog[] {
     if (!(error instanceof HumanError) || !this.documents.has(view.toString())) throw error;
-    const missing = vscode.l10n.t('Not up to date. {0}', printable(error.message, 1024));
-    return this.logsOf(view).map((log) => ({ ...log, missing }));
+    const notice = vscode.l10n.t('Not up to date. {0}', printable(error.message, 1024));
+    // Evidence and reports ask AWS about the log, and the answer could be about another account.
+    const contiguousPart = (): never => {
+      throw error;
+    };
+    return this.logsOf(view).map((log) => {
+      const lastRead = log.lastRead ?? log;
+      const missing = [notice, lastRead.missing ?? []].flat().join(' ');
+      return { ...lastRead, lastRead, missing, contiguousPart };
+    });
   }
 
   private listHeld(view: vscode.Uri): Promise<readonly HeldLogs[]> {

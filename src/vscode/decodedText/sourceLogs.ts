@@ -24,6 +24,8 @@ export interface SourceLog extends NamedLog {
    * @throws HumanError if that time was not fully read
    */
   readonly contiguousPart?: () => SourceLog;
+  /** For a log that could not be read again: the same without that notice. */
+  readonly lastRead?: SourceLog;
 }
 
 /** Indexes the logs that VS Code can open as documents: streams, and text files up to 50 MB. */

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { sourceUrisOf } from '../addresses/decodedAddress';
-import { allTabs, findOpenDocument, textUrisOf } from '../platform/openTexts';
+import { allTabs, textUrisOf } from '../platform/openTexts';
 
 /**
  * Knows which documents an open tab or a running command owns. Whoever owns a decoded view owns its logs too.
@@ -17,7 +17,7 @@ export class DocumentOwners implements vscode.Disposable {
   /** Fires when its last owner has gone. Whatever works for it must stop. */
   readonly onDidClose = this.closings.event;
   private readonly drops = new vscode.EventEmitter<vscode.Uri>();
-  /** Fires when VS Code does not keep it either, so that its last text is no longer needed. */
+  /** Fires when VS Code keeps neither it nor a view of it, so that its last text is no longer needed. */
   readonly onDidDrop = this.drops.event;
   private readonly subscription = vscode.Disposable.from(
     vscode.window.tabGroups.onDidChangeTabs(() => this.update()),
@@ -68,7 +68,9 @@ export class DocumentOwners implements vscode.Disposable {
 
   /** A change of language also reports a document as closed, although it stays open. */
   private dropIfUnused(uri: vscode.Uri): void {
-    if (!this.has(uri) && findOpenDocument(uri) === undefined) this.drops.fire(uri);
+    if (this.has(uri)) return;
+    const kept = vscode.workspace.textDocuments.flatMap((one) => (one.isClosed ? [] : one.uri));
+    if (!indexWithSources(kept).has(uri.toString())) this.drops.fire(uri);
   }
 }
 

@@ -124,6 +124,51 @@ describe('the fetched events of a text tab', () => {
     assert.equal(countDecoded(), 6);
   });
 
+  it('give no evidence if they could not be read again with other settings', async () => {
+    const uri = await openAndCloseText();
+    await connect(other);
+    await run('vscode.open', uri);
+    await until('the text has a notice', () =>
+      activeEditor().document.getText().includes('Not up to date.'),
+    );
+    let refusal = '';
+    stubPrompt('showErrorMessage', (message: string) => void (refusal = message));
+    stubPrompt('showWarningMessage', () => undefined);
+    await run('cloudhsm.exportEvidence');
+    assert.match(refusal, /^Log group .* does not exist/);
+  });
+
+  it('all stay when a decoded text is closed and opened again', async () => {
+    deliver(2 * pageSize);
+    const uri = decodedUri(raw);
+    await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri));
+    await run('cloudhsm.openOlderEvents', raw);
+    await until('all are shown', () => countDecoded() === 2 * pageSize);
+    await closeEditors();
+    deliver(1);
+    await run('vscode.open', uri);
+    await until('the new one is shown too', () => countDecoded() === delivered);
+  });
+
+  it('are not described by other lines while a command fetches pages for a decoded text', async () => {
+    deliver(6 * pageSize);
+    const { document } = await vscode.window.showTextDocument(decodedUri(raw));
+    const describeLine = async (): Promise<string> =>
+      JSON.stringify(
+        await run('vscode.executeDefinitionProvider', document.uri, new vscode.Position(3, 1)),
+      );
+    await until('the line leads to its event', async () => (await describeLine()) !== '[]');
+    const release = endpoint.faults.hold({ operation: 'GetLogEvents', after: 1 });
+    const before = countReads();
+    stubPrompt('showInputBox', () => String(entries[0]!.timestamp));
+    const going = run('cloudhsm.goToTime');
+    await until('the second page is asked for', () => countReads() === before + 2);
+    const described = await describeLine();
+    release();
+    await going;
+    assert.equal(described, '[]');
+  });
+
   it('follow their stream on either side of a comparison', async () => {
     deliver(6);
     const text = decodedUri(raw);
@@ -158,13 +203,10 @@ describe('the fetched events of a text tab', () => {
   it('leave out a page that arrives after the connection was edited', async () => {
     deliver(3 * pageSize);
     await vscode.window.showTextDocument(raw);
-    const resume = endpoint.faults.add({ kind: 'latency', milliseconds: 3000 });
+    const release = endpoint.faults.hold();
     stubPrompt('showErrorMessage', () => undefined);
-    let edited: Promise<void> | undefined;
-    onRead = () => (edited = connect(other));
+    onRead = () => connect(other).then(release);
     await run('cloudhsm.openOlderEvents');
-    await edited;
-    resume();
     assert.equal(shownEvents(activeEditor().document).length, pageSize);
     await connect(endpoint);
     for (let page = 0; page < 2; page++) await run('cloudhsm.openOlderEvents');

@@ -105,7 +105,7 @@ export async function fetchUntilReached(
   const needsMore = async (): Promise<boolean> =>
     pages++ < maxPages &&
     canFetchOlder(context, active) &&
-    !destination.reach(keepPosition(active, await readAhead(context, document.uri, active))) &&
+    !destination.reach(keepPosition(active, await previewLog(context, document.uri, active))) &&
     isActive();
   if (await needsMore()) await fetchOlderEvents(context, targets, needsMore);
   if (!isActive()) return;
@@ -121,7 +121,7 @@ export async function fetchUntilReached(
 }
 
 /** The log as its tab will have it once it shows all fetched events. It moves no cursor. */
-async function readAhead(
+async function previewLog(
   { decoded, logs }: CommandContext,
   tab: vscode.Uri,
   { address, selected }: ActiveLog,
