@@ -31,9 +31,8 @@ import {
   defaultAllowance,
   type LookBack,
   nextPart,
-  nextPartWithin,
+  nextSearchedPart,
   planLookBack,
-  planRestOfSearch,
   type ReadingState,
   TimeSlicer,
 } from './readingPlan';
@@ -101,6 +100,7 @@ export class ClusterLoader implements LogLoader {
    */
   private extent: 'allowance' | 'everything' | 'full' = 'allowance';
   private lookBack: LookBack | undefined;
+  private wholeSearch: Search | undefined;
   private phase: ReadPhase = { name: 'idle' };
   private tailStatus: TailStatus | undefined;
 
@@ -148,7 +148,7 @@ export class ClusterLoader implements LogLoader {
       this.refresh = 'due';
       this.lateEvents = 'everywhere';
     } else if (action === ReadAction.rest) this.extent = 'everything';
-    else if (action === ReadAction.restOfSearch) this.lookBack = planRestOfSearch(search);
+    else if (action === ReadAction.restOfSearch) this.wholeSearch = search;
     else if (action === ReadAction.search) this.searches.ask(search);
     else if (action === ReadAction.more) {
       const read = [this.streams.all, selectStreams(search, this.streams.all)].map((streams) =>
@@ -197,7 +197,10 @@ export class ClusterLoader implements LogLoader {
       if (isRefreshing) await streams.compareCache(context);
       this.endRefresh();
     } catch (error) {
-      if (error instanceof StreamFull) [this.extent, this.lookBack] = ['full', undefined];
+      if (error instanceof StreamFull) {
+        this.extent = 'full';
+        this.lookBack = this.wholeSearch = undefined;
+      }
       if (!signal.aborted && this.readAt === undefined) await this.readCached(search);
       throw error;
     } finally {
@@ -226,11 +229,12 @@ export class ClusterLoader implements LogLoader {
 
   private get state(): ReadingState {
     const { all, logs } = this.streams;
-    const { allowance, extent, lookBack } = this;
+    const { allowance, extent, lookBack, wholeSearch } = this;
     return {
       streams: all,
       allowance: { allowance, everything: Infinity, full: 0 }[extent],
       lookBack,
+      wholeSearch,
       charactersIn: ({ streams, range }) =>
         streams.reduce((sum, { name }) => sum + logs.charactersIn(name, range), 0),
     };
@@ -320,16 +324,15 @@ export class ClusterLoader implements LogLoader {
         );
       }
     }
-    this.lookBack = undefined;
+    this.lookBack = this.wholeSearch = undefined;
   }
 
   /** Reports, once, that the searched streams are fully read, so that an export can begin. */
   private async publishIfDone(search: Search, onRead: LoadListener): Promise<void> {
     if (this.phase.name === 'searchDone') return;
-    const time = toMsRange(search.time);
-    const streams = selectStreams(search, this.streams.all);
-    if (nextPartWithin({ ...this.state, streams }, time) !== undefined) return;
-    if (this.unread(time, search).length > 0 && this.searches.needs(search)) return;
+    if (nextSearchedPart(this.state, search) !== undefined) return;
+    const needsMore = this.wholeSearch?.text === search.text || this.searches.needs(search);
+    if (needsMore && this.unread(toMsRange(search.time), search).length > 0) return;
     await this.streams.logs.index();
     this.phase = { name: 'searchDone', search: search.text };
     onRead(this.snapshot());

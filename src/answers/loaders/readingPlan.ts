@@ -32,22 +32,32 @@ export interface ReadingState {
   /** In characters. */
   readonly allowance: number;
   readonly lookBack?: LookBack | undefined;
+  /** A search whose times and streams are to be read in full. */
+  readonly wholeSearch?: Search | undefined;
   readonly charactersIn: (part: StreamsRange) => number;
 }
 
 /**
  * The next range to read, newest first: the searched streams and times, then the other streams and times, which show
- * who was logged in. Each of these stages has the whole allowance. A look back goes before them all.
+ * who was logged in. Each of these stages has the whole allowance. A look back goes before them all, and the rest of
+ * `wholeSearch` follows the first, so that it holds up no later search.
  */
 export function nextPart(state: ReadingState, search: Search): StreamsRange | undefined {
   const time = toMsRange(search.time);
-  const chosen = { ...state, streams: selectStreams(search, state.streams) };
+  const { lookBack, wholeSearch } = state;
   return (
-    (state.lookBack && nextPartOfLookBack(state, state.lookBack)) ??
-    nextPartWithin(chosen, time) ??
+    (lookBack && nextPartWithin({ ...state, allowance: lookBack.allowance }, lookBack.range)) ??
+    nextSearchedPart(state, search) ??
+    (wholeSearch && nextSearchedPart({ ...state, allowance: Infinity }, wholeSearch)) ??
     nextPartWithin(state, time) ??
     nextPartWithin(state, allTime)
   );
+}
+
+/** The next part of the times and streams that a search shows. */
+export function nextSearchedPart(state: ReadingState, search: Search): StreamsRange | undefined {
+  const streams = selectStreams(search, state.streams);
+  return nextPartWithin({ ...state, streams }, toMsRange(search.time));
 }
 
 /** The next part of a range; undefined once it is up to date, and read as far as the allowance goes. */
@@ -58,11 +68,9 @@ export function nextPartWithin(state: ReadingState, range: MsRange): StreamsRang
   return unread && charactersRead(state, range) < state.allowance ? unread : undefined;
 }
 
-/** A request to read a range backwards, whatever is searched meanwhile. */
+/** A request to read all streams backwards from a time, whatever is searched. */
 export interface LookBack {
   readonly range: MsRange;
-  /** Limits it to the streams that this search shows. */
-  readonly search?: Search;
   /** Includes what the range had already, so that reading goes on from where it stopped. */
   readonly allowance: number;
 }
@@ -72,19 +80,6 @@ export function planLookBack(state: ReadingState, eventMs: number): LookBack {
   const range = { from: 0, to: eventMs + minuteMs };
   const step = Math.min(state.allowance, defaultAllowance);
   return { range, allowance: charactersRead(state, range) + step };
-}
-
-/** Plans all that a search lacks of its own times and streams. */
-export function planRestOfSearch(search: Search): LookBack {
-  return { range: toMsRange(search.time), search, allowance: Infinity };
-}
-
-function nextPartOfLookBack(
-  state: ReadingState,
-  { range, search, allowance }: LookBack,
-): StreamsRange | undefined {
-  const streams = search === undefined ? state.streams : selectStreams(search, state.streams);
-  return nextPartWithin({ ...state, streams, allowance }, range);
 }
 
 /** The streams that a search's `hsm:` terms name. All, if they name none, as for a guessed HSM. */

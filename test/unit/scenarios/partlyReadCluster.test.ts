@@ -163,6 +163,19 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
     assert.ok(isUnread(`hsm:${hsm} since:2026-03-12 until:2026-03-13`), 'another time');
   });
 
+  it('reads a later search before the rest of an earlier one', async () => {
+    const [{ action } = assert.fail()] = tab.logs.notes(toSearch('cleanup'));
+    tab.logs.request(action!.id, toSearch('cleanup'));
+    const before = endpoint.requests.length;
+    await find('since:2026-03-05T10:00Z until:2026-03-05T11:00Z');
+    const [first] = endpoint.requests.slice(before).flatMap(({ input }) => {
+      const { endTime } = input as { endTime?: number };
+      return endTime ?? [];
+    });
+    assert.ok(first! < Date.parse('2026-03-06'), 'the first request is for the searched time');
+    assert.deepEqual(tab.logs.unread(), []);
+  });
+
   it('offers to search for a number as a key, and not for another key', async () => {
     const diagnosisOf = async (text: string): Promise<string> =>
       textOf((await find(text)).overview.diagnosis);
