@@ -1,5 +1,5 @@
 import { IntegerList, none, NumberList, unlessNaN } from './columns';
-import { type EventRef, maxLateUsecs } from '../recordLog';
+import type { EventRef } from '../recordLog';
 
 /** A client's login, counted once across all HSMs. */
 export interface Login {
@@ -58,10 +58,10 @@ export class LoginColumns {
   readonly clusterKnown = new NumberList();
   readonly clusterUntil = new NumberList();
   /**
-   * How far the replay had got when each login was added, by the cluster's clock. Unlike `clusterKnown` it is in order,
-   * also for a late login and one that only its end reveals. It steps back only with a clock.
+   * The nearest earlier login with a later `clusterKnown`, or `none`. Logins are added out of order if they arrive late,
+   * if only their end reveals them, or if a clock is wrong.
    */
-  readonly reached = new NumberList();
+  private readonly outOfOrder = new IntegerList();
   /** The head of its list of HSM logins: the one recorded first. */
   readonly firstHsmLogin = new IntegerList();
 
@@ -69,17 +69,15 @@ export class LoginColumns {
     return this.known.length;
   }
 
-  /** @param revealedUsecs the time of the event that shows the login */
   add(
     account: number,
     { hsmNumber: hsm, aheadUsecs }: HsmClock,
     known: number,
     event: EventRef,
-    revealedUsecs = known,
   ): number {
-    const now = revealedUsecs - aheadUsecs;
-    const before = this.length === 0 ? now : this.reached.at(this.length - 1);
-    this.reached.add(before > now && before - now <= maxLateUsecs ? before : now);
+    // One without a time is earlier than all.
+    const later = Number.isNaN(known) ? -Infinity : known - aheadUsecs + 1;
+    this.outOfOrder.add(this.findLastSince(later, this.length - 1));
     this.account.add(account);
     this.hsm.add(hsm);
     this.known.add(known);
@@ -89,6 +87,14 @@ export class LoginColumns {
     this.clusterKnown.add(known - aheadUsecs);
     this.clusterUntil.add(Infinity);
     return this.length - 1;
+  }
+
+  /** The last login up to a given one that began at or after a time, by the cluster's clock, or `none`. */
+  findLastSince(fromUsecs: number, last: number): number {
+    let login = last;
+    while (login !== none && !(this.clusterKnown.at(login) >= fromUsecs))
+      login = this.outOfOrder.at(login);
+    return login;
   }
 
   /** @param timeUsecs by the clock of the given HSM */

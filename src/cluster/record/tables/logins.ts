@@ -202,8 +202,7 @@ export class LoginTracker {
     const { boot } = connection;
     const { sequence, gapEnd, gapEndUsecs, hsmNumber } = boot;
     let login = this.findRecordedElsewhere(boot, user);
-    if (login === none)
-      login = all.add(this.account(user, userType), boot, gapEndUsecs, noEvent, end.timeUsecs);
+    if (login === none) login = all.add(this.account(user, userType), boot, gapEndUsecs, noEvent);
     this.foundLate++;
     all.hsm.set(login, hsmNumber);
     all.end(login, boot, end.timeUsecs);
@@ -220,10 +219,9 @@ export class LoginTracker {
     user: string,
   ): number {
     const { all } = this;
-    for (let login = all.length - 1; login >= 0; login--) {
+    const from = gapStartUsecs - aheadUsecs - maxDelayUsecs;
+    for (let login = all.length; (login = all.findLastSince(from, login - 1)) !== none;) {
       const known = all.clusterKnown.at(login) + aheadUsecs;
-      if (all.reached.at(login) + aheadUsecs < gapStartUsecs - maxDelayUsecs) break;
-      if (known < gapStartUsecs - maxDelayUsecs) continue;
       const isOpen = known <= gapEndUsecs && all.isOpen(login) && all.user(login) === user;
       if (isOpen && !this.isRecordedOn(login, hsmNumber)) return login;
     }
@@ -265,10 +263,11 @@ export class LoginTracker {
   /** Whether an HSM lacks a login that others have recorded since a time. */
   isMissingOn({ hsmNumber, aheadUsecs }: BootConnections, sinceUsecs: number): boolean {
     const { all } = this;
+    if (all.hsms.length === 1) return false;
     // The copy of an earlier login may still have been on its way.
     const from = sinceUsecs - aheadUsecs - this.delayUsecs;
-    for (let login = all.length - 1; login >= 0 && all.reached.at(login) >= from; login--) {
-      if (all.clusterKnown.at(login) >= from && this.lacksLogin(hsmNumber, login)) return true;
+    for (let login = all.length; (login = all.findLastSince(from, login - 1)) !== none;) {
+      if (this.lacksLogin(hsmNumber, login)) return true;
     }
     return false;
   }
@@ -283,7 +282,7 @@ export class LoginTracker {
     const to = gapEndUsecs + this.delayUsecs;
     // In a growing log, it may have arrived after later ones.
     for (let login = first; login < all.length; login++) {
-      if (all.reached.at(login) > to + maxLateUsecs) break;
+      if (all.clusterKnown.at(login) > to + maxLateUsecs) break;
       if (all.clusterKnown.at(login) <= to && this.lacksLogin(hsmNumber, login)) return true;
     }
     return false;
