@@ -30,6 +30,14 @@ interface PendingCommand {
   readonly depth: number;
 }
 
+/** A key that was copied between HSMs. */
+interface CopiedKey {
+  /** The HSMs that extracted or inserted it. */
+  readonly hsms: HsmChain;
+  /** Until when an HSM may record its deletion, by the cluster's clock. */
+  untilUsecs: number;
+}
+
 /** An event, and the HSM that recorded it. */
 interface HsmEvent extends TimedEvent {
   readonly boot: HsmClock;
@@ -122,8 +130,8 @@ export class Copies {
   private readonly extractions = new RecentCommands(copyDelayUsecs);
   /** The insertions that have no matching extraction yet. */
   private readonly insertions = new RecentCommands(copyDelayUsecs);
-  /** By handle: until when it is that of a key which was copied between HSMs, by the cluster's clock. */
-  private readonly copiedUntil = new Map<ExactNumber, number>();
+  /** By handle. */
+  private readonly copiedKeys = new Map<ExactNumber, CopiedKey>();
   /** See `HsmClocks.maxError`. */
   clockErrorUsecs = 0;
 
@@ -179,18 +187,29 @@ export class Copies {
    */
   addCreation(handle: ExactNumber, event: HsmEvent, deletions: Iterable<string>): void {
     for (const opcode of deletions) this.commands.get(opcode)?.exclude(handle, event);
-    this.copiedUntil.delete(handle);
+    this.copiedKeys.delete(handle);
   }
 
   /**
    * Records a key's deletion on one HSM.
-   * @returns whether the log shows that the key was copied, so that the other HSMs delete the same key
+   * @returns whether the log shows that the key was copied from or to this HSM, and every other that has deleted it
    */
   addDeletion(handle: ExactNumber, { timeUsecs, boot }: HsmEvent): boolean {
-    const until = this.copiedUntil.get(handle);
+    const key = this.copiedKeys.get(handle);
+    if (key === undefined) return false;
     const time = timeUsecs - boot.aheadUsecs;
-    if (until === Infinity) this.copiedUntil.set(handle, time + copyDelayUsecs);
-    return until !== undefined && time <= until;
+    key.untilUsecs = Math.min(key.untilUsecs, time + copyDelayUsecs);
+    const isCopy = time <= key.untilUsecs && includes(key.hsms, boot.hsmNumber);
+    // Otherwise the handle has stood for two keys, and no later deletion is sure to be the copied one's.
+    if (!isCopy) this.copiedKeys.delete(handle);
+    return isCopy;
+  }
+
+  private addHolder(handle: ExactNumber, { boot: { hsmNumber: hsm } }: HsmEvent): void {
+    const key = this.copiedKeys.get(handle);
+    const others = key?.untilUsecs === Infinity ? key.hsms : undefined;
+    if (others === undefined || !includes(others, hsm))
+      this.copiedKeys.set(handle, { hsms: { hsm, others }, untilUsecs: Infinity });
   }
 
   /** Records that a key was extracted. Its insertion may seem earlier, if that HSM's clock is behind. */
@@ -201,14 +220,14 @@ export class Copies {
       this.add(insertion.event, event.ref);
     }
     this.extractions.add(handle, event, undefined);
-    this.copiedUntil.set(handle, Infinity);
+    this.addHolder(handle, event);
   }
 
   /** Records that a key was inserted, as a copy of its extraction from another HSM. */
   addInsertion(handle: ExactNumber, event: HsmEvent): void {
     const isExtracted = this.extractions.find(handle, event, undefined) !== undefined;
     this.pairAmong(isExtracted ? this.extractions : this.insertions, handle, event, undefined);
-    this.copiedUntil.set(handle, Infinity);
+    this.addHolder(handle, event);
   }
 
   /** Undefined if the event is not a copy. */

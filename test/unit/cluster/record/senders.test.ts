@@ -88,6 +88,11 @@ describe('another HSM as the witness of a gap', () => {
       ['10 b 2.1 LOGIN eve', '12 b 3.1 LOGOUT dave', `30 b ${backup}`],
       undefined,
     ],
+    [
+      'recorded a login during the gap, and then one that is dated far back',
+      ['10 b 2.1 LOGIN eve', `11 b ${backup}`, '-500 b 3.1 LOGIN carol', `30 b ${backup}`],
+      undefined,
+    ],
     ['has recorded no login', [`-5 c ${backup}`, `30 c ${backup}`], undefined],
     ['began its log during the gap', [`15 c ${backup}`, `30 c ${backup}`], undefined],
   ] as const) {
@@ -176,6 +181,18 @@ describe('the sender of a deletion that another HSM recorded too', () => {
 
   it('is taken from there for a key that was copied, whatever the opcode', () => {
     assert.equal(deleterOfCopy(), 'bob');
+  });
+
+  it('is not taken from there if the key was not copied to this HSM', () => {
+    const record = scriptedRecord(
+      '0 a 1.1 LOGIN bob',
+      '2 a 1.1 EXTRACT_MASKED_OBJECT_USER 7',
+      '2.1 c 2.1 INSERT_MASKED_OBJECT_USER 7',
+      '100 a 1.1 DESTROY_OBJECT 7',
+      '101 b 2.1 DESTROY_OBJECT 7',
+    );
+    const log = record.logs.findIndex(({ name }) => name.startsWith('hsm-b'));
+    assert.equal(record.senderAt(log, 0).name, undefined);
   });
 
   it('is not taken from there once the handle of a copied key is another key’s', () => {
