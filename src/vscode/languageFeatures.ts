@@ -65,7 +65,7 @@ export function registerLanguageFeatures(workbench: Workbench): vscode.Disposabl
       colourLegend,
     ),
     markFailures(viewOf),
-    new SelectionStatus(workbench.audit, viewOf, workbench.logError),
+    new SelectionStatus(workbench.audit, shownViewOf, workbench.logError),
   );
 }
 
