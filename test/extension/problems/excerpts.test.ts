@@ -42,7 +42,12 @@ function codesIn({ uri }: vscode.TextDocument): readonly string[] {
 }
 
 async function expectCodes(document: vscode.TextDocument, ...codes: readonly string[]) {
-  await until(`the problems are ${codes.join()}`, () => codesIn(document).join() === codes.join());
+  const isExpected = (): boolean => codesIn(document).join() === codes.join();
+  await until('the problems are as expected', isExpected).catch(() => {
+    const { uri, languageId, lineCount } = document;
+    const text = `${uri.path} (${languageId}, ${lineCount} lines)`;
+    assert.fail(`${text} has the problems [${codesIn(document).join()}], not [${codes.join()}].`);
+  });
 }
 
 describe('the problems of an excerpt', () => {

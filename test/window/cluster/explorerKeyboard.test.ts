@@ -37,7 +37,7 @@ describe('an explorer, by keyboard', () => {
   it('leaves the focus in the tree if its events arrive meanwhile', async () => {
     await lab.showStreams();
     await window().treeRow(labHsm(1));
-    const endDelay = lab.endpoint.faults.add({ kind: 'latency', milliseconds: 3000 });
+    const endDelay = lab.endpoint.faults.hold();
     await explorer.open(labCluster);
     await explorer.search.waitFor();
     await window().runCommand('CloudHSM: Focus on Clusters View');

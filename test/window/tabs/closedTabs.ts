@@ -66,7 +66,8 @@ export async function closeDuringFetch(lab: TabLab, kind: TabKind): Promise<void
       /LogEvents|LiveTail|MetricData/.test(operation),
     ).length;
   const before = countReads();
-  const release = endpoint.faults.hold();
+  // An explorer first lists the streams. Health asks for several things at once.
+  const release = endpoint.faults.hold(kind === 'Health' ? {} : { operation: 'GetLogEvents' });
   endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetLogEvents' });
   await fetch();
   if (kind !== 'an explored file') await until('a read begins', () => countReads() > before);

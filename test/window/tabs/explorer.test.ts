@@ -211,6 +211,9 @@ describeTabKind('an explored file', (lab) => {
       await openWithState();
       await lab.hide();
       await window().reload();
+      // The restored editor takes the focus and selects its file, which would close the menu.
+      await window().waitForEditor('notes.txt');
+      await window().page.locator('.monaco-list-row.selected', { hasText: 'notes.txt' }).waitFor();
       await open();
       await waitForState();
     },
