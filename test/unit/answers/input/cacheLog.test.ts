@@ -38,6 +38,7 @@ describe('a cache as an input', () => {
     ['cache-0.5.0', 4],
     ['cache-0.6.0', 11],
     ['cache-0.7.0', 11],
+    ['cache-0.9.0', 10],
   ] as const) {
     it(`reads the released ${fixture}, says when it was filled, and changes nothing`, async () => {
       addFixture(fixture);
