@@ -66,11 +66,12 @@ export async function closeDuringFetch(lab: TabLab, kind: TabKind): Promise<void
       /LogEvents|LiveTail|MetricData/.test(operation),
     ).length;
   const before = countReads();
-  // An explorer first lists the streams. Health asks for several things at once.
-  const release = endpoint.faults.hold(kind === 'Health' ? {} : { operation: 'GetLogEvents' });
+  const release = endpoint.faults.hold({ operation: 'GetLogEvents' });
   endpoint.faults.add({ kind: 'expiredToken' }, { operation: 'GetLogEvents' });
   await fetch();
   if (kind !== 'an explored file') await until('a read begins', () => countReads() > before);
+  // Health asks for several things at once.
+  await setTimeout(quietMs);
   await window().closeAll();
   const asked = countReads();
 
