@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { LoadedLog } from '../../answers/loaders/logLoader';
+import type { LoadedLogs } from '../../answers/loaders/logLoader';
 import { HumanError } from '../../sources/humanError';
 import { executeCommand } from '../platform/commandIds';
 import { withCancellableProgress } from '../ui/progress';
@@ -14,7 +14,7 @@ import type { ExplorerTab } from './explorerTab';
  */
 export async function readAhead(tab: ExplorerTab, { loading }: ExplorerSource): Promise<boolean> {
   const { connection, loading: former } = tab.document.source;
-  if (former.loaded.logs.every(({ log }) => log.length === 0)) return true;
+  if (!hasEvents(former.loaded)) return true;
   const isStopped = await withCancellableProgress(
     vscode.l10n.t('Reading events with the new settings'),
     async (cancelled) => {
@@ -27,7 +27,7 @@ export async function readAhead(tab: ExplorerTab, { loading }: ExplorerSource): 
   if (isStopped || loading.isSuspended || connection?.isOutdated !== true) return false;
   const { error, loaded } = loading;
   // An error may concern only one stream or client log, and come with every attempt. The new tab shows it.
-  if (error === undefined || loaded.logs.some(hasFetchedEvents)) return true;
+  if (error === undefined || hasEvents(loaded)) return true;
   const message = vscode.l10n.t(
     'The connection has changed, and reading with its new settings failed. These are the earlier events. {0}',
     error.message,
@@ -37,6 +37,6 @@ export async function readAhead(tab: ExplorerTab, { loading }: ExplorerSource): 
   return false;
 }
 
-function hasFetchedEvents({ log, cachedUntilMs }: LoadedLog): boolean {
-  return log.length > 0 && cachedUntilMs === undefined;
+function hasEvents({ logs }: LoadedLogs): boolean {
+  return logs.some(({ log }) => log.length > 0);
 }

@@ -5,22 +5,17 @@ import type { ExplorerTab } from '../../../src/vscode/explorer/explorerTab';
 import { readAhead } from '../../../src/vscode/explorer/readAhead';
 
 describe('reading a tab’s events with new settings, if that ends in an error', () => {
-  const loadedWith = (length: number, cachedUntilMs?: number) => ({
-    logs: [{ log: { length }, cachedUntilMs }],
-  });
+  const loadedWith = (length: number) => ({ logs: [{ log: { length } }] });
 
   /** @returns whether the tab may be replaced, and the note that it gets */
-  async function read(
-    newEvents: number,
-    cachedUntilMs?: number,
-  ): Promise<readonly [boolean, string]> {
+  async function read(newEvents: number): Promise<readonly [boolean, string]> {
     let note = '';
     const former = { loaded: loadedWith(6), suspend: ({ message }: Error) => (note = message) };
     const source = { connection: { isOutdated: true }, loading: former };
     const tab = { document: { source }, closed: new AbortController().signal };
     const loading = {
       loadFor: () => Promise.resolve(),
-      loaded: loadedWith(newEvents, cachedUntilMs),
+      loaded: loadedWith(newEvents),
       error: new HumanError('There is no such file.'),
     };
     const successor = { loading } as unknown as ExplorerSource;
@@ -31,11 +26,6 @@ describe('reading a tab’s events with new settings, if that ends in an error',
     const [isReplaced, note] = await read(0);
     assert.equal(isReplaced, false);
     assert.match(note, /These are the earlier events\. There is no such file\.$/);
-  });
-
-  it('keeps the tab if the events are only those of the cache', async () => {
-    const [isReplaced] = await read(4, 1000);
-    assert.equal(isReplaced, false);
   });
 
   it('replaces the tab if events have arrived, since the error may come with every attempt', async () => {
