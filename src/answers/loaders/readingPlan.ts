@@ -40,7 +40,7 @@ export interface ReadingState {
 /**
  * The next range to read, newest first: the searched streams and times, then the other streams and times, which show
  * who was logged in. Each of these stages has the whole allowance. A look back goes before them all, and the rest of
- * `wholeSearch` follows the first, so that it holds up no later search.
+ * `wholeSearch` follows the first, so that a later search gets its own times first.
  */
 export function nextPart(state: ReadingState, search: Search): StreamsRange | undefined {
   const time = toMsRange(search.time);
