@@ -170,7 +170,7 @@ export function* checkAssumptions(context: AuditContext): Steps<readonly Assumpt
 }
 
 /** The number of further assumptions, which docs/assumptions.md lists under “What no log can test”. */
-const untestable = 12;
+const untestable = 13;
 
 /** `that every event reaches the log`, for each assumption that the log contradicts. */
 export function listFailedClaims(all: readonly Assumption[]): readonly string[] {

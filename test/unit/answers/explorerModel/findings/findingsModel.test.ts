@@ -292,7 +292,7 @@ describe('the Findings view', () => {
     const confirmed = assumed.filter(({ reason }) => /^Holds for [\d,]+ of [\d,]+ /.test(reason));
     assert.equal(
       assumptions,
-      `This log confirms ${confirmed.length} of the ${confirmed.length + 12} assumptions about how HSMs log. No log can test the other 12.`,
+      `This log confirms ${confirmed.length} of the ${confirmed.length + 13} assumptions about how HSMs log. No log can test the other 13.`,
     );
     assert.equal(confirmed.length, assumed.length);
     assert.deepEqual(confirmed[0]?.titles, ['The reference knows every command']);

@@ -112,23 +112,23 @@ describe('the summary of the assumptions', () => {
     [
       [
         ['not-seen', 'not-seen'],
-        'This log confirms none of the 14 assumptions about how HSMs log. It has too little evidence for 2. No log can test the other 12.',
+        'This log confirms none of the 15 assumptions about how HSMs log. It has too little evidence for 2. No log can test the other 13.',
       ],
       [
         ['holds', 'holds'],
-        'This log confirms 2 of the 14 assumptions about how HSMs log. No log can test the other 12.',
+        'This log confirms 2 of the 15 assumptions about how HSMs log. No log can test the other 13.',
       ],
       [
         ['holds', 'holds', 'not-seen'],
-        'This log confirms 2 of the 15 assumptions about how HSMs log. It has too little evidence for 1. No log can test the other 12.',
+        'This log confirms 2 of the 16 assumptions about how HSMs log. It has too little evidence for 1. No log can test the other 13.',
       ],
       [
         ['holds', 'fails'],
-        'This log confirms 1 of the 14 assumptions about how HSMs log. It contradicts 1 (that claim 1 is true). No log can test the other 12.',
+        'This log confirms 1 of the 15 assumptions about how HSMs log. It contradicts 1 (that claim 1 is true). No log can test the other 13.',
       ],
       [
         ['fails', 'holds', 'fails'],
-        'This log confirms 1 of the 15 assumptions about how HSMs log. It contradicts 2 (that claim 0 is true, that claim 2 is true). No log can test the other 12.',
+        'This log confirms 1 of the 16 assumptions about how HSMs log. It contradicts 2 (that claim 0 is true, that claim 2 is true). No log can test the other 13.',
       ],
     ],
   );
