@@ -2,7 +2,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { detectors } from '../../../../../src/cluster/findings/detect/registry';
-import { loweringNames } from '../../../../../src/cluster/findings/rules/levels';
+import {
+  formatLowering,
+  gradeFinding,
+  loweringNames,
+} from '../../../../../src/cluster/findings/rules/levels';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
 import { bundledRules, bundledThresholds } from '../../../../../src/cluster/findings/rules/rule';
 import { listPassedRules, type Verdict } from '../../../../../src/cluster/findings/verdict';
@@ -415,12 +419,20 @@ describe('the built-in rules', () => {
     }
   });
 
-  it('are all named in the manual, as are the reasons for a lower level', () => {
+  it('are all named in the manual', () => {
     const manual = readFileSync(path.join(projectRoot, 'docs/findings.md'), 'utf8');
-    const names = [...bundledRules.map(({ id }) => id), ...loweringNames];
     assert.deepEqual(
-      names.filter((name) => !manual.includes(`\`${name}\``)),
+      bundledRules.map(({ id }) => id).filter((id) => !manual.includes(`\`${id}\``)),
       [],
     );
+  });
+
+  it('have each reason for a lower level in the manual, with its level and meaning', () => {
+    const manual = readFileSync(path.join(projectRoot, 'docs/findings.md'), 'utf8');
+    const rows = manual.replaceAll(/ +/g, ' ');
+    for (const name of loweringNames) {
+      const { level } = gradeFinding(bundledRules[0]!, [name], 'critical');
+      assert.ok(rows.includes(`| \`${name}\` | ${level} | ${formatLowering(name)} |`), name);
+    }
   });
 });
