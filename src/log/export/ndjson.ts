@@ -35,7 +35,7 @@ export function formatEventJson(event: LogEvent, text: string, origin: EventOrig
 }
 
 /**
- * The format is public (docs/command-line.md), so any change that could break a consumer needs a
+ * The format is public (docs/output.md), so any change that could break a consumer needs a
  * new version. Version 2 adds `who`.
  */
 function eventObject(

@@ -29,7 +29,7 @@ const hsmValue = /^(?:CN_[A-Z]|(?:\d+:)?HSM (?:Return|Error))/;
 
 /**
  * Rebuilds an event from JSON members or table columns, as written by log forwarders and by our own
- * exports (docs/command-line.md). Fields may be missing. An unknown name becomes a label.
+ * exports (docs/output.md). Fields may be missing. An unknown name becomes a label.
  * Source: alphagov/cyber-cloudwatch-fluentd-to-hec, fluentdhec/hsmdecoder.py.
  * @returns undefined if the values do not describe an event
  */

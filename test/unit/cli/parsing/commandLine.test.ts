@@ -74,8 +74,8 @@ describe('the command line', () => {
     }
   });
 
-  it('has the exit codes of every command documented in docs/command-line.md', () => {
-    const page = readFileSync('docs/command-line.md', 'utf8').replaceAll(/ +/g, ' ').split('\n');
+  it('has the exit codes of every command documented in docs/output.md', () => {
+    const page = readFileSync('docs/output.md', 'utf8').replaceAll(/ +/g, ' ').split('\n');
     for (const command of cliCommands) {
       const row = page.find((line) => line.endsWith(`| ${command.exits().join(' | ')} |`));
       const items = command.exits().map((when, code) => `- ${code} if ${when}`);
