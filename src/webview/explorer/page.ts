@@ -1,5 +1,6 @@
 import { type Overview, toPlainText } from '../../answers/explorerModel/viewModel';
 import { watchHost } from '../hostWatch';
+import { leaveChords, takeKeys } from '../keyboard';
 import { adoptStyle, button, hasChangedParts, element, fillPlaceholders } from '../rendering';
 import { Announcer } from './announcer';
 import { CoverageLine } from './coverageLine';
@@ -135,7 +136,8 @@ class Page {
       ...this.announcer.roots,
     );
     this.showView(this.state.view ?? 'events');
-    document.addEventListener('keydown', (event) => this.handleKey(event));
+    leaveChords();
+    takeKeys(document, (key, event) => this.handleKey(key, event));
     document.addEventListener('focusin', ({ target }) => {
       this.focused = target as HTMLElement;
     });
@@ -328,16 +330,14 @@ class Page {
     }
   }
 
-  private handleKey(event: KeyboardEvent): void {
-    const { key, ctrlKey, metaKey, altKey } = event;
+  private handleKey(key: string, event: KeyboardEvent): boolean {
     const isInInput = event.target instanceof HTMLInputElement;
-    if (key === 'f' && (ctrlKey || metaKey) && !altKey) this.search.focus();
+    if (key === 'Ctrl+F') this.search.focus();
     else if (key === 'F12' && this.view === 'events')
       this.send({ type: 'life', toOrigin: !event.shiftKey });
     else if (key === '/' && !isInInput) this.search.focus();
-    else return;
-    event.preventDefault();
-    event.stopPropagation();
+    else return false;
+    return true;
   }
 
   private sendSearch(text: string, caret?: number): void {
@@ -371,14 +371,13 @@ class Page {
     this.focusView();
   }
 
-  /** Goes back if a link led to this search; otherwise removes its last term. */
-  private dropFilter(): void {
+  /** Goes back if a link led to this search; otherwise removes its last term. False if there is neither. */
+  private dropFilter(): boolean {
     const { text } = this.search;
-    if (this.state.trail?.at(-1)?.to === text) {
-      this.goBack();
-      return;
-    }
-    if (text.trim() !== '') this.sendSearch(withoutLastTerm(text));
+    if (this.state.trail?.at(-1)?.to === text) this.goBack();
+    else if (text.trim() !== '') this.sendSearch(withoutLastTerm(text));
+    else return false;
+    return true;
   }
 
   /** Ignores keys until a prompt has opened. An early Enter would press the button again, and discard the answers. */

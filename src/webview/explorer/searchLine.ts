@@ -1,5 +1,6 @@
 import type { Suggestion } from '../../log/search/suggestions';
 import type { Overview } from '../../answers/explorerModel/viewModel';
+import { keepEditingKeys, takeKeys } from '../keyboard';
 import { element } from '../rendering';
 import { svgIcon, iconButton } from './icon';
 import type { ExplorerStrings } from './messages';
@@ -70,7 +71,8 @@ export class SearchLine {
     );
     input.addEventListener('input', () => this.onInput());
     input.addEventListener('scroll', () => this.paint());
-    input.addEventListener('keydown', (event) => this.handleKey(event));
+    keepEditingKeys(input);
+    takeKeys(input, (key, event) => this.handleKey(key, event));
     // Suggest on click, not on focus: VS Code also restores the focus, and the list would cover the tabs.
     input.addEventListener('click', () => this.requestSuggestions());
     input.addEventListener('blur', () => {
@@ -202,21 +204,19 @@ export class SearchLine {
     this.input.setAttribute('aria-activedescendant', `suggestion-${this.chosen}`);
   }
 
-  private handleKey(event: KeyboardEvent): void {
-    // VS Code would treat AltGr as Ctrl+Alt and run a command.
-    if (event.getModifierState('AltGraph')) event.stopPropagation();
+  private handleKey(key: string, { shiftKey }: KeyboardEvent): boolean {
     const { chosen, items } = this;
-    switch (event.key) {
+    switch (key) {
       case 'ArrowDown':
         if (items.length > 0) this.choose((chosen ?? -1) + 1);
         else this.host.leave();
         break;
       case 'ArrowUp':
-        if (items.length === 0) return;
+        if (items.length === 0) return false;
         this.choose((chosen ?? 0) - 1);
         break;
       case 'Tab':
-        if (chosen === undefined || event.shiftKey) return;
+        if (chosen === undefined || shiftKey) return false;
         this.accept(chosen);
         break;
       case 'Enter':
@@ -232,10 +232,9 @@ export class SearchLine {
         else this.host.leave();
         break;
       default:
-        return;
+        return false;
     }
-    event.preventDefault();
-    event.stopPropagation();
+    return true;
   }
 
   /** Colours field names and operators, and underlines errors. */

@@ -1,3 +1,4 @@
+import { takeKeys } from '../keyboard';
 import { button, element } from '../rendering';
 import type { Badge } from './messages';
 
@@ -23,7 +24,7 @@ export class Tabs<ViewId extends string> {
       root.setAttribute('role', 'tabpanel');
       root.setAttribute('aria-labelledby', tab.id);
     }
-    this.root.addEventListener('keydown', (event) => this.handleKey(event));
+    takeKeys(this.root, (key, event) => this.handleKey(key, event));
   }
 
   show(chosen: ViewId): void {
@@ -49,17 +50,14 @@ export class Tabs<ViewId extends string> {
     tab.append(' ', element('span', { class: isAlert ? 'badge isAlert' : 'badge' }, count));
   }
 
-  private handleKey(event: KeyboardEvent): void {
-    if (event.altKey || event.ctrlKey || event.metaKey) return;
+  private handleKey(key: string, { target }: KeyboardEvent): boolean {
     const all = [...this.tabs];
-    const at = all.findIndex(([, tab]) => tab === event.target);
-    const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % all.length, Home: 0, End: -1 }[
-      event.key
-    ];
+    const at = all.findIndex(([, tab]) => tab === target);
+    const to = { ArrowLeft: at - 1, ArrowRight: (at + 1) % all.length, Home: 0, End: -1 }[key];
     const next = to === undefined ? undefined : all.at(to);
-    if (next === undefined) return;
-    event.preventDefault();
+    if (next === undefined) return false;
     next[1].focus();
     this.choose(next[0]);
+    return true;
   }
 }

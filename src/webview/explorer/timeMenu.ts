@@ -1,3 +1,4 @@
+import { takeKeys } from '../keyboard';
 import { button, element } from '../rendering';
 import { svgIcon } from './icon';
 
@@ -19,7 +20,7 @@ export class TimeMenu {
     this.opener.setAttribute('aria-haspopup', 'menu');
     this.opener.setAttribute('aria-expanded', 'false');
     this.root = element('div', { class: 'menu' }, this.opener, this.list);
-    this.root.addEventListener('keydown', (event) => this.handleKey(event));
+    takeKeys(this.root, (key, event) => this.handleKey(key, event));
     this.root.addEventListener('focusout', ({ relatedTarget }) => {
       if (!this.root.contains(relatedTarget as Node | null)) this.close();
     });
@@ -61,22 +62,20 @@ export class TimeMenu {
     this.opener.setAttribute('aria-expanded', 'false');
   }
 
-  private handleKey(event: KeyboardEvent): void {
+  private handleKey(key: string, { target }: KeyboardEvent): boolean {
     const { items } = this;
     if (this.list.hidden) {
-      if (event.key !== 'ArrowDown') return;
-      event.preventDefault();
+      if (key !== 'ArrowDown') return false;
       this.open();
-      return;
+      return true;
     }
-    const at = items.indexOf(event.target as HTMLElement);
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    const at = items.indexOf(target as HTMLElement);
+    const step = { ArrowDown: 1, ArrowUp: -1 }[key];
     if (step !== undefined) items[(at + step + items.length) % items.length]?.focus();
-    else if (event.key === 'Escape') {
+    else if (key === 'Escape') {
       this.close();
       this.opener.focus();
-    } else return;
-    event.preventDefault();
-    event.stopPropagation();
+    } else return false;
+    return true;
   }
 }

@@ -1,6 +1,7 @@
 import './validLocale';
 import uPlot from 'uplot';
 import { msToSeconds, secondsToMs } from '../../log/time/units';
+import { takeKeys } from '../keyboard';
 import { element, fillPlaceholders, makeSlider, placeTip, setSlider } from '../rendering';
 import type { MetricChart } from './messages';
 import { nearMarks, paintMarks } from './markPainting';
@@ -52,7 +53,7 @@ export class MetricChartView {
     }
     makeSlider(this.box, this.label(), host.strings.chartHelp);
     this.setAriaValue(chart.timesSeconds.length - 1);
-    this.box.addEventListener('keydown', (event) => this.handleKey(event));
+    takeKeys(this.box, (key) => this.handleKey(key));
     this.box.addEventListener('blur', () => {
       this.index = undefined;
       this.leave();
@@ -271,7 +272,7 @@ export class MetricChartView {
     ];
   }
 
-  private handleKey(event: KeyboardEvent): void {
+  private handleKey(key: string): boolean {
     const last = this.chart.timesSeconds.length - 1;
     const at = this.index ?? last;
     const steps: Readonly<Record<string, number>> = {
@@ -282,13 +283,13 @@ export class MetricChartView {
       Home: 0,
       End: last,
     };
-    const next = steps[event.key];
-    if (next === undefined || this.plot === undefined) return;
-    event.preventDefault();
+    const next = steps[key];
+    if (next === undefined || this.plot === undefined) return false;
     this.index = Math.min(last, Math.max(0, next));
     const seconds = this.chart.timesSeconds[this.index] ?? 0;
     this.plot.setCursor({ left: this.plot.valToPos(seconds, 'x'), top: 10 });
     this.setAriaValue(this.index);
+    return true;
   }
 
   private leave(): void {

@@ -7,6 +7,7 @@ import tabsStyle from '../explorer/tabs.css';
 import { MetricChartView, type MetricChartHost } from './chart';
 import { button, element, adoptStyle, fillPlaceholders } from '../rendering';
 import { watchHost } from '../hostWatch';
+import { leaveChords } from '../keyboard';
 import { renderEventTable } from './eventTable';
 import type {
   FromPage,
@@ -379,6 +380,7 @@ class Page {
 }
 
 adoptStyle(explorerStyle, controlsStyle, tabsStyle, bannersStyle, plotStyle, pageStyle);
+leaveChords();
 const api = acquireVsCodeApi();
 let page: Page | undefined;
 window.addEventListener('message', ({ data }) => {

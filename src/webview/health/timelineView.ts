@@ -1,5 +1,6 @@
 import { firstAtLeast } from '../../log/collections/binarySearch';
 import { findNearestRow, zoomRange } from './bins';
+import { takeKeys } from '../keyboard';
 import {
   formatPageCount,
   element,
@@ -61,9 +62,7 @@ export class TimelineView implements TimelineMarks {
     canvas.addEventListener('pointermove', (event) => this.move(event));
     canvas.addEventListener('pointerup', (event) => this.release(event));
     canvas.addEventListener('pointerleave', () => this.leave());
-    canvas.addEventListener('keydown', (event) => {
-      if (this.handleKey(event.key, event.shiftKey)) event.preventDefault();
-    });
+    takeKeys(canvas, (key, { shiftKey }) => this.handleKey(key, shiftKey));
     canvas.addEventListener('blur', () => this.leave());
   }
 
@@ -153,7 +152,8 @@ export class TimelineView implements TimelineMarks {
       const { msPerPixel } = new TimelineScale(this.root.clientWidth, range);
       this.show(zoomRange(range, this.whole, 1, range.from, (x - event.offsetX) * msPerPixel));
     } else if (Math.abs(event.offsetX - x) > 3) {
-      const [one, other] = [this.scale.msAt(x), this.scale.msAt(event.offsetX)];
+      const one = this.scale.msAt(x);
+      const other = this.scale.msAt(event.offsetX);
       this.selection = { from: Math.min(one, other), to: Math.max(one, other) };
       this.draw();
     }
@@ -254,6 +254,7 @@ export class TimelineView implements TimelineMarks {
         this.choose(this.range);
         return true;
       case 'Escape':
+        if (this.selection === undefined) return false;
         this.choose(undefined);
         return true;
       default:

@@ -1,4 +1,5 @@
 import type { EventChart } from '../../../answers/explorerModel/viewModel';
+import { takeKeys } from '../../keyboard';
 import {
   element,
   fillPlaceholders,
@@ -51,11 +52,7 @@ export class HistogramView {
     slider.addEventListener('pointerup', () => this.release());
     slider.addEventListener('pointerleave', () => this.leave());
     slider.addEventListener('blur', () => this.leave());
-    slider.addEventListener('keydown', (event) => {
-      if (!this.handleKey(event)) return;
-      event.preventDefault();
-      event.stopPropagation();
-    });
+    takeKeys(slider, (key, event) => this.handleKey(key, event));
     new ResizeObserver(() => {
       const width = slider.clientWidth;
       if (width === this.width) return;
@@ -235,7 +232,7 @@ export class HistogramView {
     );
   }
 
-  private handleKey({ key, shiftKey }: KeyboardEvent): boolean {
+  private handleKey(key: string, { shiftKey }: KeyboardEvent): boolean {
     const last = (this.chart?.events.length ?? 1) - 1;
     const from = this.cursor ?? (key === 'ArrowRight' ? -1 : last + 1);
     const to = {
@@ -264,7 +261,8 @@ export class HistogramView {
 /** Outlines the search's time range. */
 function outlineRange(start: number, end: number, height: number): readonly SVGElement[] {
   // Pad it, or the borders would hide a short range.
-  const [first, last] = [start - 2, Math.max(end, start + 2) + 2];
+  const first = start - 2;
+  const last = Math.max(end, start + 2) + 2;
   return [
     svgElement('rect', { x: first, y: 0, width: last - first, height, class: 'chosen' }),
     svgElement('path', { d: `M${first} 0v${height}M${last} 0v${height}`, class: 'border' }),

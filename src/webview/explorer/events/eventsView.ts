@@ -1,4 +1,5 @@
 import type { Overview } from '../../../answers/explorerModel/viewModel';
+import { takeKeys } from '../../keyboard';
 import { button, hasChangedParts, element, fillPlaceholders } from '../../rendering';
 import { svgIcon } from '../icon';
 import type { PageState, ToPage } from '../messages';
@@ -97,8 +98,9 @@ export class EventsView implements PageView<EventsMessage> {
     this.details.root.prepend(splitter.root);
     const body = element('div', { class: 'body' }, this.facets.root, main);
     this.root = element('div', { class: 'events' }, this.banners.root, this.chart.root, body);
+    // Before the table, whose Escape would change the search while the filters cover it.
     for (const part of [this.root, this.tools])
-      part.addEventListener('keydown', (event) => this.handleKey(event));
+      takeKeys(part, (key) => this.handleKey(key), { capture: true });
   }
 
   focus(): void {
@@ -171,14 +173,13 @@ export class EventsView implements PageView<EventsMessage> {
     this.tools.setAttribute('aria-expanded', String(isVisible));
   }
 
-  private handleKey(event: KeyboardEvent): void {
-    if (event.key !== 'Escape') return;
+  private handleKey(key: string): boolean {
+    if (key !== 'Escape') return false;
     if (this.details.hasFocus) this.table.focus();
     else if (this.showsFilters) {
       this.showFilters(false);
       this.tools.focus();
-    } else return;
-    event.preventDefault();
-    event.stopPropagation();
+    } else return false;
+    return true;
   }
 }

@@ -1,4 +1,5 @@
 import type { Facet } from '../../../answers/explorerModel/viewModel';
+import { takeKeys } from '../../keyboard';
 import { element, fillPlaceholders, formatPageCount, button } from '../../rendering';
 import type { ExplorerStrings } from '../messages';
 import type { LinkHost } from '../richText';
@@ -21,7 +22,7 @@ export class FacetsView {
     this.root = element('section', { class: 'facets', id: 'facets' });
     this.root.setAttribute('aria-label', strings.filters);
     this.root.addEventListener('scroll', () => (this.scrollTop = this.root.scrollTop));
-    this.root.addEventListener('keydown', (event) => this.handleKey(event));
+    takeKeys(this.root, (key, event) => this.handleKey(key, event));
     this.root.addEventListener('focusin', ({ target }) => {
       this.tabStop = (target as HTMLElement).dataset.term;
       this.markStop();
@@ -71,18 +72,18 @@ export class FacetsView {
     for (const each of buttons) each.tabIndex = each === stop ? 0 : -1;
   }
 
-  private handleKey(event: KeyboardEvent): void {
+  private handleKey(key: string, { target }: KeyboardEvent): boolean {
     const { buttons } = this;
-    const at = buttons.indexOf(event.target as HTMLButtonElement);
+    const at = buttons.indexOf(target as HTMLButtonElement);
     const focused = buttons[at];
-    if (focused === undefined) return;
+    if (focused === undefined) return false;
     const last = buttons.length - 1;
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: last }[event.key];
+    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: last }[key];
     if (to !== undefined) buttons[Math.min(last, Math.max(0, to))]?.focus();
     // The browser's synthetic click may lose the Alt key.
-    else if (event.altKey && (event.key === 'Enter' || event.key === ' '))
+    else if (key === 'Alt+Enter' || key === 'Alt+ ')
       focused.dispatchEvent(new MouseEvent('click', { altKey: true, bubbles: true }));
-    else return;
-    event.preventDefault();
+    else return false;
+    return true;
   }
 }

@@ -1,4 +1,5 @@
 import type { RichText } from '../../../answers/explorerModel/viewModel';
+import { takeKeys } from '../../keyboard';
 import { element } from '../../rendering';
 import type { HoverRequest, ToPage } from '../messages';
 import { renderParagraph, type LinkHost } from '../richText';
@@ -27,14 +28,14 @@ export class FieldHover {
       const field = (target as Element).closest<HTMLElement>('[data-field]') ?? undefined;
       this.chooseSoon(buttons === 0 ? field : undefined);
     });
-    text.addEventListener('keydown', (event) => this.move(event));
+    takeKeys(text, (key, event) => this.move(key, event));
     this.card.addEventListener('mouseenter', () => clearTimeout(this.timer));
     for (const part of [text, this.card])
       part.addEventListener('mouseleave', () => this.chooseSoon(undefined));
     document.addEventListener('focusin', ({ target }) => {
       if (target !== text && !this.card.contains(target as Node)) this.choose(undefined);
     });
-    document.addEventListener('keydown', (event) => this.dismiss(event), { capture: true });
+    takeKeys(document, (key) => this.dismiss(key), { capture: true });
     document.addEventListener('scroll', () => this.position(), { capture: true });
     window.addEventListener('resize', () => this.position());
   }
@@ -101,21 +102,19 @@ export class FieldHover {
     style.left = `${Math.min(left, innerWidth - offsetWidth - marginPixels)}px`;
   }
 
-  private move(event: KeyboardEvent): void {
-    if (event.altKey || event.shiftKey || event.ctrlKey || event.metaKey) return;
+  private move(key: string, { shiftKey }: KeyboardEvent): boolean {
     const fields = [...this.text.querySelectorAll<HTMLElement>('[data-field]')];
     const at = this.field === undefined ? -1 : fields.indexOf(this.field);
-    const next = { ArrowDown: at + 1, ArrowUp: Math.max(0, at) - 1, Home: 0, End: -1 }[event.key];
-    if (next === undefined || fields.length === 0) return;
-    event.preventDefault();
+    const next = { ArrowDown: at + 1, ArrowUp: Math.max(0, at) - 1, Home: 0, End: -1 }[key];
+    if (next === undefined || shiftKey || fields.length === 0) return false;
     this.choose(fields.at(next % fields.length));
     this.field?.scrollIntoView({ block: 'nearest' });
+    return true;
   }
 
-  private dismiss(event: KeyboardEvent): void {
-    if (event.key !== 'Escape' || !this.card.checkVisibility()) return;
-    event.preventDefault();
-    event.stopPropagation();
+  private dismiss(key: string): boolean {
+    if (key !== 'Escape' || !this.card.checkVisibility()) return false;
     this.choose(undefined);
+    return true;
   }
 }

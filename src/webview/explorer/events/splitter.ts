@@ -1,3 +1,4 @@
+import { takeKeys } from '../../keyboard';
 import { element } from '../../rendering';
 import type { DetailsSize } from '../messages';
 
@@ -33,7 +34,7 @@ export class Splitter {
       this.resize(this.beside.matches ? right - clientX : bottom - clientY);
     });
     root.addEventListener('dblclick', () => this.resize(undefined));
-    root.addEventListener('keydown', (event) => this.handleKey(event));
+    takeKeys(root, (key) => this.handleKey(key));
     new ResizeObserver(() => this.updateAria()).observe(pane);
     this.apply();
   }
@@ -71,9 +72,10 @@ export class Splitter {
     root.setAttribute('aria-valuenow', String(Math.round(100 * share) || 0));
   }
 
-  private handleKey(event: KeyboardEvent): void {
+  private handleKey(key: string): boolean {
     const now = this.pane.getBoundingClientRect()[this.side];
-    const [larger, smaller] = [now + keyStep, now - keyStep];
+    const larger = now + keyStep;
+    const smaller = now - keyStep;
     const pixels = {
       ArrowUp: larger,
       ArrowLeft: larger,
@@ -81,9 +83,9 @@ export class Splitter {
       ArrowRight: smaller,
       Home: 0,
       End: Infinity,
-    }[event.key];
-    if (pixels === undefined || event.altKey) return;
-    event.preventDefault();
+    }[key];
+    if (pixels === undefined) return false;
     this.resize(pixels);
+    return true;
   }
 }

@@ -1,5 +1,6 @@
 import { type RowRef, rowRefOf } from '../../../answers/explorerModel/table/rowRef';
 import type { TableLine, Overview } from '../../../answers/explorerModel/viewModel';
+import { takeKeys } from '../../keyboard';
 import { element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from './drawnRows';
 import type { FromPage, ExplorerStrings, RowItem, SelectedLines } from '../messages';
@@ -40,8 +41,8 @@ export interface EventGridHost extends LinkHost {
   }): void;
   /** Focuses the event's raw text. */
   openText(): void;
-  /** Goes back or removes the last filter. */
-  dropFilter(): void;
+  /** Goes back or removes the last filter. False if there is neither. */
+  dropFilter(): boolean;
 }
 
 export interface TableContent extends Overview, SelectedLines {
@@ -80,7 +81,7 @@ export class EventGrid {
   /** The old rows stay until the first lines of a new version arrive. */
   private isStale = false;
   /** Key presses, from End or Select All on, that wait until the table's length is known. */
-  private waitingKeys: KeyboardEvent[] = [];
+  private waitingKeys: (() => void)[] = [];
   private readonly draw = oncePerFrame(() => this.paint());
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -109,9 +110,10 @@ export class EventGrid {
     this.root.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
     this.rows.addEventListener('mousedown', (event) => this.press(event));
     this.grid.addEventListener('contextmenu', (event) => this.openMenu(event));
-    this.grid.addEventListener('keydown', (event) => {
-      if (event.target === this.grid && this.handleKey(event)) event.preventDefault();
-    });
+    takeKeys(
+      this.grid,
+      (key, { target, shiftKey }) => target === this.grid && this.handleKey(key, shiftKey),
+    );
     new ResizeObserver(() => this.resize()).observe(this.rows);
   }
 
@@ -145,7 +147,7 @@ export class EventGrid {
     this.store.resize(lines);
     this.resize();
     if (!isNewVersion) {
-      for (const event of this.waitingKeys.splice(0)) this.handleKey(event);
+      for (const press of this.waitingKeys.splice(0)) press();
       return;
     }
     this.waitingKeys = [];
@@ -163,7 +165,8 @@ export class EventGrid {
   /** Takes the selection from the extension, unless the user has made a later one. */
   moveSelection(version: number, { selected, anchor = selected }: SelectedLines): void {
     if (version !== this.store.version || version === this.selectedIn) return;
-    [this.active, this.anchor] = [selected, anchor];
+    this.active = selected;
+    this.anchor = anchor;
     this.draw();
   }
 
@@ -319,6 +322,7 @@ export class EventGrid {
     this.rightClicked = event.button === 2 ? { row, target } : undefined;
     if (row === undefined) return;
     this.focus();
+    getSelection()?.removeAllRanges();
     // On a Mac, Ctrl and a click open the menu, which may be meant for the whole selection.
     if (event.button !== 0 || (event.ctrlKey && row.isSelected) || target.closest('.link')) return;
     const isOnFold = target.closest('[aria-expanded] > .mark') !== null;
@@ -377,40 +381,35 @@ export class EventGrid {
     return true;
   }
 
-  private handleKey(event: KeyboardEvent): boolean {
-    const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
+  private handleKey(key: string, shiftKey: boolean): boolean {
     this.rightClicked = undefined; // its release may have missed the table
-    const lines = this.content?.lines ?? 0;
-    if ((lines === 0 && key !== 'Escape') || altKey) return false;
-    const needsEnd = key === 'End' || ((ctrlKey || metaKey) && key.toLowerCase() === 'a');
-    if (!this.hasEnd && (needsEnd || this.waitingKeys.length > 0)) {
-      this.waitingKeys.push(event);
-      return needsEnd;
-    }
+    const act = this.findKeyAction(key, shiftKey);
+    if (act === undefined || (key === 'Ctrl+C' && hasSelectedText())) return false;
+    // VS Code would answer Select All with the whole page.
+    if ((this.content?.lines ?? 0) === 0 && key !== 'Escape') return key === 'Ctrl+A';
+    getSelection()?.removeAllRanges();
+    const needsEnd = key.endsWith('End') || key === 'Ctrl+A';
+    if (this.hasEnd || !(needsEnd || this.waitingKeys.length > 0)) return act();
+    this.waitingKeys.push(() => this.handleKey(key, shiftKey));
+    return true;
+  }
+
+  /** What one of the table's keys does. The action returns false if it had nothing to do. */
+  private findKeyAction(key: string, shiftKey: boolean): (() => boolean) | undefined {
     const { active, scroller } = this;
+    const last = (this.content?.lines ?? 0) - 1;
     const from = active ?? scroller.visible.first - 1;
-    const go = (line: number): true => {
-      this.select(Math.min(lines - 1, Math.max(0, line)), shiftKey);
+    const always = (act: () => void) => (): boolean => {
+      act();
       return true;
     };
-    if (ctrlKey || metaKey) {
-      switch (key.length === 1 ? key.toLowerCase() : key) {
-        case 'c':
-          this.copy();
-          return true;
-        case 'a':
-          this.isAllSelected = true;
-          this.draw();
-          return true;
-        case 'Home':
-          return go(0);
-        case 'End':
-          return go(lines - 1);
-        default:
-          return false;
-      }
-    }
+    const go = (line: number): (() => boolean) =>
+      always(() => this.select(Math.min(last, Math.max(0, line)), shiftKey));
     switch (key) {
+      case 'Ctrl+C':
+        return always(() => this.copy());
+      case 'Ctrl+A':
+        return always(() => this.selectAll());
       case 'ArrowDown':
         return go(this.next(from, 1));
       case 'ArrowUp':
@@ -420,31 +419,33 @@ export class EventGrid {
       case 'PageUp':
         return go(from - scroller.pageLines);
       case 'Home':
+      case 'Ctrl+Home':
+      case 'Ctrl+Shift+Home':
         return go(0);
       case 'End':
-        return go(lines - 1);
+      case 'Ctrl+End':
+      case 'Ctrl+Shift+End':
+        return go(last);
       case 'ArrowRight':
-        return active !== undefined && this.fold(this.lineNow(active), true);
+        return () => active !== undefined && this.fold(this.lineNow(active), true);
       case 'ArrowLeft':
-        return (
+        return () =>
           active !== undefined &&
-          (this.fold(this.lineNow(active), false) || this.selectFoldHeader(active))
-        );
+          (this.fold(this.lineNow(active), false) || this.selectFoldHeader(active));
       case 'Enter':
-        if (active === undefined) return false;
-        this.enter();
-        return true;
+        return always(() => this.enter());
       case 'F10':
-        if (!shiftKey) return false;
-        event.stopPropagation();
-        this.openMenuAtSelection();
-        return true;
+        return shiftKey ? always(() => this.openMenuAtSelection()) : undefined;
       case 'Escape':
-        this.host.dropFilter();
-        return true;
+        return () => this.host.dropFilter();
       default:
-        return false;
+        return undefined;
     }
+  }
+
+  private selectAll(): void {
+    this.isAllSelected = true;
+    this.draw();
   }
 
   /** Runs a gap's action or focuses an event's raw text. */
@@ -486,4 +487,10 @@ export class EventGrid {
 
 function refOf({ version, line, content }: VersionedLine): RowRef {
   return rowRefOf(version, line, content);
+}
+
+/** Whether text on the page was selected with the mouse, after the last use of the table. */
+function hasSelectedText(): boolean {
+  const selection = getSelection();
+  return selection?.isCollapsed === false && selection.toString() !== '';
 }

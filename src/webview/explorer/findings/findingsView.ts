@@ -7,6 +7,7 @@ import {
   type Overview,
   toPlainText,
 } from '../../../answers/explorerModel/viewModel';
+import { takeKeys } from '../../keyboard';
 import { button, element, fillPlaceholders } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
 import { renderNote } from '../richText';
@@ -43,7 +44,7 @@ class FindingsView implements PageView<ToFindings> {
     this.state = host.savedState ?? {};
     this.tools = button(host.strings.writeReport, () => host.act('writeReport'));
     this.wide.addEventListener('change', () => this.draw());
-    this.root.addEventListener('keydown', (event) => this.handleKey(event));
+    takeKeys(this.root, (key, event) => this.handleKey(key, event));
     this.root.addEventListener('focusin', ({ target }) => {
       this.focusedKey = (target as HTMLElement).closest<HTMLElement>('[data-key]')?.dataset.key;
     });
@@ -257,18 +258,18 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   /** The arrow keys move among the headings, and expand and collapse them, as in a tree. */
-  private handleKey(event: KeyboardEvent): void {
+  private handleKey(key: string, { target }: KeyboardEvent): boolean {
     const toggles = this.toggles();
-    const at = toggles.findIndex((toggle) => toggle === event.target);
+    const at = toggles.findIndex((toggle) => toggle === target);
     const toggle = toggles[at];
-    if (toggle === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
-    const to = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: toggles.length - 1 }[event.key];
-    const expanded = { ArrowRight: 'true', ArrowLeft: 'false' }[event.key];
+    if (toggle === undefined) return false;
+    const to = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: toggles.length - 1 }[key];
+    const expanded = { ArrowRight: 'true', ArrowLeft: 'false' }[key];
     const next = toggles[to ?? -1];
     if (next !== undefined) next.focus();
-    else if (expanded === undefined) return;
+    else if (expanded === undefined) return false;
     else if (toggle.getAttribute('aria-expanded') !== expanded) toggle.click();
-    event.preventDefault();
+    return true;
   }
 
   private announce({ strings, findings: { notes, verdict, failures } }: ToFindings): void {

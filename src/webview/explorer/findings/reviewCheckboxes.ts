@@ -1,3 +1,4 @@
+import { takeKeys } from '../../keyboard';
 import { button, element, fillPlaceholders } from '../../rendering';
 import type { RenderContext } from './renderContext';
 
@@ -15,7 +16,8 @@ export class ReviewCheckboxes {
 
   /** Begins a redraw. An incident that is no longer listed loses its tick, so that none is reviewed unseen. */
   reset(context: RenderContext, ids: readonly string[]): void {
-    [this.context, this.listed] = [context, ids];
+    this.context = context;
+    this.listed = ids;
     this.boxes.clear();
     this.set([], false);
   }
@@ -31,13 +33,13 @@ export class ReviewCheckboxes {
       this.anchor = ids[0] ?? '';
       this.set(this.listed.slice(Math.min(...known), Math.max(...known) + 1), box.checked);
     });
-    box.addEventListener('keydown', (event) => {
+    takeKeys(box, (key) => {
       const boxes = [...this.boxes.keys()];
-      const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+      const step = { ArrowUp: -1, ArrowDown: 1 }[key];
       if (step !== undefined) boxes[boxes.indexOf(box) + step]?.focus();
-      else if (event.key === 'Enter') this.send();
-      else return;
-      event.preventDefault();
+      else if (key === 'Enter') this.send();
+      else return false;
+      return true;
     });
     return box;
   }

@@ -4,6 +4,7 @@ import type {
   ColumnView,
   Sorting,
 } from '../../../answers/explorerModel/inventory/inventoryViewModel';
+import { takeKeys } from '../../keyboard';
 import { button, hasChangedParts, element, oncePerFrame } from '../../rendering';
 import { DrawnRows, type DrawnLine } from '../events/drawnRows';
 import { LineStore } from '../events/lineStore';
@@ -70,10 +71,7 @@ export class InventoryTable {
       this.select(Number(line));
       this.open();
     });
-    this.grid.addEventListener('keydown', (event) => {
-      if (event.target === this.grid && !event.altKey && this.handleKey(event.key))
-        event.preventDefault();
-    });
+    takeKeys(this.grid, (key, { target }) => target === this.grid && this.handleKey(key));
     new ResizeObserver(() => this.layOut()).observe(this.rows);
   }
 
