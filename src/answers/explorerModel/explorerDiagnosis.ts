@@ -17,7 +17,6 @@ import { withLabels } from '../logSet/labelSearch';
 import { unreadTimesOfSearch, type ExplorerFacts } from './explorerFacts';
 import { resolveIncidentTerms } from './incidentSearch';
 import { countMatches } from './matchCounts';
-import { searchAction } from './overview/emptyState';
 import { hasFilterPattern } from './unreadQuery';
 import type { RichText } from './viewModel';
 
@@ -108,6 +107,10 @@ function renderDiagnosis({ sentences, offer, atOtherTimes }: Diagnosis): RichTex
   if (offer === undefined) return [{ text }];
   // No text of a search has this character, because it is printed escaped.
   const [before = '', after = ''] = formatOffer(offer, '\0').split('\0');
-  const { id, label } = searchAction(offer.text, printable(offer.text, 80));
-  return [{ text: `${text} ${before}` }, { text: label, action: id }, { text: after }];
+  const action = { kind: 'search', search: offer.text } as const;
+  return [
+    { text: `${text} ${before}` },
+    { text: printable(offer.text, 80), action },
+    { text: after },
+  ];
 }

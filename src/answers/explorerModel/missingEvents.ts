@@ -46,26 +46,15 @@ export function filterGaps(
   );
 }
 
-/** An action that fetches the gaps. `parseGapsAction` parses its id. */
-export function fetchGapsAction(...gaps: readonly MissingEvents[]): PageAction {
-  const lines = gaps.map(
-    ({ hsm, from, to }) =>
-      `fetch ${Math.floor(usecsToMs(from))} ${Math.ceil(usecsToMs(to))} ${hsm}`,
-  );
-  return { id: lines.join('\n'), label: l10n.t('Fetch again') };
-}
-
-/** The ranges in an action id, Unix ms; empty for other actions. */
-export function parseGapsAction(id: string): readonly Pick<MissingEvents, 'hsm' | 'from' | 'to'>[] {
-  return Array.from(id.matchAll(/^fetch (\d+) (\d+) (.+)$/gm), ([, from, to, hsm = '']) => ({
+/** An action that fetches the gaps. */
+export function fetchGapsAction(...missing: readonly MissingEvents[]): PageAction {
+  const gaps = missing.map(({ hsm, from, to }) => ({
     hsm,
-    from: Number(from),
-    to: Number(to),
+    from: Math.floor(usecsToMs(from)),
+    to: Math.ceil(usecsToMs(to)),
   }));
+  return { kind: 'fetchGaps', gaps, label: l10n.t('Fetch again') };
 }
-
-/** The id of the action that goes to a gap. */
-export const showGapAction = 'showGap';
 
 /** The id of a gap's line. Sequence numbers recur after a reboot, so it has the time too. */
 export function gapId({ first, to, hsm }: MissingEvents, isEnd = true): string {

@@ -59,9 +59,7 @@ function findStreamTerms(text: string): readonly TermNode[] {
     .filter(({ values }) => values.length > 0 && values.every(({ isQuoted }) => isQuoted));
 }
 
-export const leaveScopeId = 'leaveScope';
-
 /** The action that shows the same search in the tab of the cluster. */
 export function leaveScopeAction(): PageAction {
-  return { id: leaveScopeId, label: l10n.t('Show the whole cluster') };
+  return { kind: 'leaveScope', label: l10n.t('Show the whole cluster') };
 }

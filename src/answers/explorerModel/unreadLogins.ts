@@ -14,10 +14,13 @@ export function mayHaveUnreadLogin(
   event: EventRef,
   unread: UnreadTimes,
 ): boolean {
-  const [log, row, sender] = [record.logs[logOf(event)], rowOf(event), record.senderOf(event)];
+  const log = record.logs[logOf(event)];
+  const row = rowOf(event);
+  const sender = record.senderOf(event);
   const lacksLogin = sender.name === undefined && ['no-login', 'gap'].includes(sender.why);
   if (log === undefined || !lacksLogin || !needsLogin(log.table.opcode(row) ?? '')) return false;
-  const [hsm, rebootCounter] = [hsmOfRow(log, row), log.table.rebootCounter(row)];
+  const hsm = hsmOfRow(log, row);
+  const rebootCounter = log.table.rebootCounter(row);
   const lastLoginUsecs = record.lastLoginOf(event)?.knownUsecs ?? -Infinity;
   const timeUsecs = record.usecsOf(event);
   return record.gaps.some(
@@ -38,13 +41,8 @@ export function explainUnreadLogin(
 ): RichText | undefined {
   if (!mayHaveUnreadLogin(record, event, new UnreadTimes(unread))) return undefined;
   const text = l10n.t('Unknown: the login may be in the time that was not read.');
-  const action = `readBefore ${Math.ceil(usecsToMs(record.usecsOf(event)))}`;
+  const eventMs = Math.ceil(usecsToMs(record.usecsOf(event)));
+  const action = { kind: 'readBefore', eventMs } as const;
   const link = { text: l10n.t('Read the time before this event'), action };
   return isReading ? [{ text }] : [{ text: `${text} ` }, link];
-}
-
-/** The time of the event in the id of **Read the time before this event**, Unix ms; undefined for other actions. */
-export function parseReadBeforeAction(id: string): number | undefined {
-  const [, timeMs] = /^readBefore (\d+)$/.exec(id) ?? [];
-  return timeMs === undefined ? undefined : Number(timeMs);
 }

@@ -4,6 +4,7 @@
  * imports.
  */
 import type { MsRange } from '../../log/time/units';
+import type { ExplorerAction } from './explorerAction';
 
 export type TextStyle = 'strong' | 'quiet' | 'failed' | 'code' | 'inferred';
 
@@ -20,8 +21,8 @@ export interface RichTextPart {
   readonly event?: string;
   /** A click opens this page. Only from the reference tables, never from a log. */
   readonly citation?: { readonly url: string; readonly tooltip: string };
-  /** A click runs the `PageAction` with this id. */
-  readonly action?: string;
+  /** A click runs this action. */
+  readonly action?: ExplorerAction;
 }
 
 /** A sentence or a cell. */
@@ -31,11 +32,8 @@ export function toPlainText(parts: readonly Pick<RichTextPart, 'text'>[]): strin
   return parts.map(({ text }) => text).join('');
 }
 
-/** A button. `id` is opaque to the page. */
-export interface PageAction {
-  readonly id: string;
-  readonly label: string;
-}
+/** A button: an action and its label. */
+export type PageAction = ExplorerAction & { readonly label: string };
 
 /** A sentence at the top of the page that points out something important. */
 export interface Banner {

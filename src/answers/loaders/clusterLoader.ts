@@ -8,9 +8,8 @@ import type { LogStream } from '../../sources/model/logGroup';
 import type { SearchProgress } from '../../sources/search/logSearch';
 import { allTime, toUsecsRange, toMsRange, subtractRanges } from '../../sources/model/timeRange';
 import { type MsRange, minuteMs, secondMs } from '../../log/time/units';
-import { parseGapsAction } from '../explorerModel/missingEvents';
-import { ReadAction, warningNote } from '../explorerModel/pageNotes';
-import { parseReadBeforeAction } from '../explorerModel/unreadLogins';
+import type { GapRange } from '../explorerModel/explorerAction';
+import { warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
 import { withListings } from '../input/namedLog';
 import {
@@ -24,7 +23,7 @@ import {
 } from './clusterNotes';
 import { type ClusterAccess, ClusterStreams, type FetchContext } from './clusterStreams';
 import { followCluster } from './clusterTail';
-import type { LoadedLogs, LoadListener, LogLoader, TailViewer } from './logLoader';
+import type { LoadAction, LoadedLogs, LoadListener, LogLoader, TailViewer } from './logLoader';
 import {
   charactersRead,
   selectStreams,
@@ -88,7 +87,7 @@ export class ClusterLoader implements LogLoader {
   /** The last `askedAt` for which every stream has answered. */
   private readAt: number | undefined;
   private allowance: number;
-  private readonly gaps: (MsRange & { readonly hsm: string })[] = [];
+  private readonly gaps: GapRange[] = [];
   /** Whether the last read looked for the events of a gap, and CloudWatch had none. */
   private isGapEmpty = false;
   private refresh: RefreshState = 'due';
@@ -137,25 +136,33 @@ export class ClusterLoader implements LogLoader {
     );
   }
 
-  request(action: string, search: Search): void {
-    const eventMs = parseReadBeforeAction(action);
-    if (eventMs !== undefined) {
-      this.lookBack = planLookBack({ ...this.state, allowance: this.allowance }, eventMs);
-      return;
-    }
-    this.gaps.push(...parseGapsAction(action));
-    if (action === ReadAction.reload) {
-      this.refresh = 'due';
-      this.lateEvents = 'everywhere';
-    } else if (action === ReadAction.rest) this.extent = 'everything';
-    else if (action === ReadAction.restOfSearch) this.wholeSearch = search;
-    else if (action === ReadAction.search) this.searches.ask(search);
-    else if (action === ReadAction.more) {
-      const read = [this.streams.all, selectStreams(search, this.streams.all)].map((streams) =>
-        charactersRead({ ...this.state, streams }, toMsRange(search.time)),
-      );
-      this.allowance = Math.max(this.allowance, 2 * Math.max(...read));
-      if (this.extent === 'full') this.extent = 'allowance';
+  request(action: LoadAction, search: Search): void {
+    switch (action.kind) {
+      case 'reload':
+        this.refresh = 'due';
+        this.lateEvents = 'everywhere';
+        break;
+      case 'readMore':
+        this.raiseAllowance(search);
+        break;
+      case 'readRest':
+        this.extent = 'everything';
+        break;
+      case 'readRestOfSearch':
+        this.wholeSearch = search;
+        break;
+      case 'readBefore':
+        this.lookBack = planLookBack({ ...this.state, allowance: this.allowance }, action.eventMs);
+        break;
+      case 'searchUnread':
+        this.searches.ask(search);
+        break;
+      case 'fetchGaps':
+        this.gaps.push(...action.gaps);
+        break;
+      case 'reloadFiles':
+      case 'replaceFiles':
+        break;
     }
     this.host.memory.update({ allowance: this.allowance, asked: this.searches.asked });
   }
@@ -246,6 +253,15 @@ export class ClusterLoader implements LogLoader {
       this.refresh === 'due' ||
       (tailStatus === undefined && this.toServiceTime(host.clock.nowMs()) - askedAt > freshMs)
     );
+  }
+
+  /** Allows twice as much as has been read of a search's time. */
+  private raiseAllowance(search: Search): void {
+    const read = [this.streams.all, selectStreams(search, this.streams.all)].map((streams) =>
+      charactersRead({ ...this.state, streams }, toMsRange(search.time)),
+    );
+    this.allowance = Math.max(this.allowance, 2 * Math.max(...read));
+    if (this.extent === 'full') this.extent = 'allowance';
   }
 
   /** A refresh that is due covers all times. One that only the clock has caused covers the recent ones. */

@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { plainNote, ReadAction, readRestAction, warningNote } from '../explorerModel/pageNotes';
+import { plainNote, readRestAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageAction, PageNote } from '../explorerModel/viewModel';
 import { type Search, searchesForUser } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
@@ -28,9 +28,9 @@ export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNot
   if (state?.trouble !== undefined) {
     notes.push(warningNote(retryingSentence(state.trouble)));
   } else if (state?.way === 'polling' && viewer.isPaused?.() !== true) {
-    const resume = viewer.wantsLive()
+    const resume: PageAction | undefined = viewer.wantsLive()
       ? undefined
-      : { id: ReadAction.live, label: l10n.t('Resume') };
+      : { kind: 'resumeLive', label: l10n.t('Resume') };
     notes.push(
       plainNote(
         l10n.t(
@@ -90,7 +90,7 @@ export function unreadNotes(
     case 'no terms':
       return [notRead];
     case 'not yet':
-      return [notRead, plainNote('', { id: ReadAction.search, label: l10n.t('Search that time') })];
+      return [notRead, plainNote('', { kind: 'searchUnread', label: l10n.t('Search that time') })];
     case 'capped':
       return [
         notRead,
@@ -114,7 +114,7 @@ export function unreadNotes(
 
 /** Lists the unread ranges of a search that CloudWatch cannot filter. */
 export function readRestNotes(unread: readonly MsRange[]): readonly PageNote[] {
-  const rest = readRestAction('restOfSearch');
+  const rest = readRestAction('readRestOfSearch');
   return [warningNote(unreadSentence(unread), rest), plainNote('', readMore())];
 }
 
@@ -156,7 +156,7 @@ export function cachedUntilNote(untilMs: number): PageNote {
 }
 
 function readMore(): PageAction {
-  return { id: ReadAction.more, label: l10n.t('Read more') };
+  return { kind: 'readMore', label: l10n.t('Read more') };
 }
 
 export function unreadSentence(unread: readonly MsRange[]): string {

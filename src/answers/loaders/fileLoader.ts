@@ -3,9 +3,9 @@ import * as l10n from '@vscode/l10n';
 import type { Search } from '../../log/search/search';
 import { deletedFileSentence } from '../../sources/files/readErrors';
 import { HumanError } from '../../sources/humanError';
-import { ReadAction, warningNote } from '../explorerModel/pageNotes';
+import { warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
-import type { LoadListener, LogLoader } from './logLoader';
+import type { LoadAction, LoadListener, LogLoader } from './logLoader';
 import { type FileInput, FileReading } from './fileReading';
 
 /** Further notes appear only in Show as Text. */
@@ -32,14 +32,28 @@ export class FileLoader implements LogLoader {
     return this.isStale;
   }
 
-  request(action: string): void {
-    const { reload, reloadFiles, replaceFiles } = ReadAction;
-    if (action === reload || action === reloadFiles || action === replaceFiles) this.isStale = true;
-    if (action === replaceFiles) this.readPaths = [];
-    if (action !== reload) return;
-    // The user's reload drops the rows of a deleted file only if others remain.
-    const remaining = this.readPaths.filter(existsSync);
-    if (remaining.length > 0) this.readPaths = remaining;
+  request({ kind }: LoadAction): void {
+    switch (kind) {
+      case 'reload': {
+        // The user's reload drops the rows of a deleted file only if others remain.
+        const remaining = this.readPaths.filter(existsSync);
+        if (remaining.length > 0) this.readPaths = remaining;
+        break;
+      }
+      case 'replaceFiles':
+        this.readPaths = [];
+        break;
+      case 'reloadFiles':
+        break;
+      case 'readMore':
+      case 'readRest':
+      case 'readRestOfSearch':
+      case 'readBefore':
+      case 'searchUnread':
+      case 'fetchGaps':
+        return; // files are read whole
+    }
+    this.isStale = true;
   }
 
   notes(_search?: Search, isComplete = false): readonly PageNote[] {

@@ -2,11 +2,11 @@ import * as l10n from '@vscode/l10n';
 import type { Search } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
-import { ReadAction, warningNote } from '../explorerModel/pageNotes';
+import { warningNote } from '../explorerModel/pageNotes';
 import { withListings } from '../input/namedLog';
 import type { PageNote } from '../explorerModel/viewModel';
 import { asHumanError } from '../../sources/humanError';
-import type { LoadedLogs, LoadListener, LogLoader, TailViewer } from './logLoader';
+import type { LoadAction, LoadedLogs, LoadListener, LogLoader, TailViewer } from './logLoader';
 
 /** A cluster in CloudWatch together with client logs from files or documents. */
 export class LoaderWithClients implements LogLoader {
@@ -33,8 +33,8 @@ export class LoaderWithClients implements LogLoader {
     return this.hsms === undefined && this.whyNoHsms === undefined;
   }
 
-  request(action: string, search: Search): void {
-    if (action === ReadAction.reload) this.whyNoHsms = undefined;
+  request(action: LoadAction, search: Search): void {
+    if (action.kind === 'reload') this.whyNoHsms = undefined;
     this.files.request(action, search);
     this.cluster.request(action, search);
   }

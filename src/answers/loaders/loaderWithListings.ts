@@ -5,7 +5,7 @@ import { printable } from '../../log/text/printable';
 import { warningNote } from '../explorerModel/pageNotes';
 import type { PageNote } from '../explorerModel/viewModel';
 import { type NamedLog, withListings } from '../input/namedLog';
-import type { LoadedLog, LoadedLogs, LoadListener, LogLoader } from './logLoader';
+import type { LoadAction, LoadedLog, LoadedLogs, LoadListener, LogLoader } from './logLoader';
 import { isEmptyListing } from '../../log/listings/readListing';
 
 /** A listing's `problems`, each after the name of its file. */
@@ -49,7 +49,7 @@ export class LoaderWithListings implements LogLoader {
     return this.loader.read(search, this.wrapListener(onRead), signal);
   }
 
-  request(action: string, search: Search): void {
+  request(action: LoadAction, search: Search): void {
     this.loader.request(action, search);
   }
 

@@ -6,6 +6,7 @@ import type { AuditLog } from '../../log/table/auditLog';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { TailState } from '../../sources/tail/tail';
 import type { ClientInput } from '../explorerModel/client/exploredClients';
+import type { ReadAction } from '../explorerModel/explorerAction';
 import type { PageNote } from '../explorerModel/viewModel';
 
 /** A log and its origin: a stream name, or the URI of a file or document. */
@@ -48,6 +49,13 @@ export interface TailViewer {
   readonly isPaused?: () => boolean;
 }
 
+/** What the user asks a loader for, or what a change of its files calls for. */
+export type LoadAction =
+  | ReadAction
+  | { readonly kind: 'reloadFiles' }
+  /** The text of loaded rows can no longer be read, so a deleted file cannot keep them. */
+  | { readonly kind: 'replaceFiles' };
+
 /** The source of an explorer's events. */
 export interface LogLoader {
   /** Whether it fetches per search. Otherwise everything is read up front. */
@@ -65,7 +73,7 @@ export interface LogLoader {
    */
   notes(search: Search, isComplete?: boolean): readonly PageNote[];
   /** Records an action for the next `read`. */
-  request(action: string, search: Search): void;
+  request(action: LoadAction, search: Search): void;
 }
 
 /** Whether a text that was read for audit events is a client log instead. */

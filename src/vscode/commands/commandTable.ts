@@ -1,4 +1,3 @@
-import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import * as alarms from './cluster/alarms';
 import * as cloudTrail from './cluster/cloudTrail';
 import * as connections from './connections';
@@ -90,8 +89,8 @@ export const commandHandlers: Readonly<Record<HandlerId, CommandFactory>> = {
   'cloudhsm.openInConsole': tree.openInConsole,
   'cloudhsm.openLargeLog': explorer.exploreActive,
   'cloudhsm.openManual': openManual,
-  'cloudhsm.openNewerEvents': explorer.orInExplorer(ReadAction.reload, openNewerEvents),
-  'cloudhsm.openOlderEvents': explorer.orInExplorer(ReadAction.more, openOlderEvents),
+  'cloudhsm.openNewerEvents': explorer.orInExplorer({ kind: 'reload' }, openNewerEvents),
+  'cloudhsm.openOlderEvents': explorer.orInExplorer({ kind: 'readMore' }, openOlderEvents),
   'cloudhsm.openStream': openStream,
   'cloudhsm.openStreamDecoded': explorer.openStreamDecoded,
   'cloudhsm.openTailed': explorer.openTailed,
@@ -103,7 +102,7 @@ export const commandHandlers: Readonly<Record<HandlerId, CommandFactory>> = {
   'cloudhsm.queryInsights': queries.queryInsights,
   'cloudhsm.refresh': tree.refresh,
   'cloudhsm.refreshRow': tree.refreshRow,
-  'cloudhsm.reloadStream': explorer.orInExplorer(ReadAction.reload, reloadStream),
+  'cloudhsm.reloadStream': explorer.orInExplorer({ kind: 'reload' }, reloadStream),
   'cloudhsm.removeConnection': connections.removeConnection,
   'cloudhsm.removeFavourite': tree.removeFavourite,
   'cloudhsm.resumeTail': explorer.resumeTail,

@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { getOrAdd } from '../../log/collections/maps';
 import type { HoldRequest, HeldLogs } from '../decodedText/decodedDocuments';
 import { parseExplorerUri, explorerUri } from '../addresses/explorerAddress';
@@ -198,7 +197,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     const { loader, loaded } = source.loading;
     const isShown = [...this.tabs.values()].some(({ document }) => document.source === source);
     if (loader.canFetch && loaded.logs.length > 0 && !isShown)
-      loader.request(ReadAction.reload, search);
+      loader.request({ kind: 'reload' }, search);
   }
 
   /** Replaces a tab whose connection has changed, once the new settings have brought its events. */

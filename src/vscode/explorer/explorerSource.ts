@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { parseSearch } from '../../log/search/parseSearch';
 import type { Search } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
@@ -256,7 +255,7 @@ function reloadOnChange(sources: readonly vscode.Uri[], loading: TabLoading): vs
     timer = undefined;
     const sinceMs = systemClock.nowMs();
     const search = parseSearch('', clockOfNow(msToUsecs(sinceMs)));
-    loading.loader.request(ReadAction.reloadFiles, search);
+    loading.loader.request({ kind: 'reloadFiles' }, search);
     await loading.loadFor(search);
     builds = [{ sinceMs, untilMs: systemClock.nowMs() }];
   };

@@ -6,7 +6,6 @@ import type { VisibleClientRows } from '../../answers/explorerModel/client/clien
 import { clientLineId, type ClientRow } from '../../answers/explorerModel/client/clientTimeline';
 import type { ExplorerState } from '../../answers/explorerModel/explorerFacts';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
-import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import { leavesScope, resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
 import { withFixedTimes } from '../../log/search/searchText';
 import { needsLabels, type Search, usesField } from '../../log/search/search';
@@ -305,7 +304,8 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** Applies a request. Back restores the search that it replaces. */
   open(request: TabRequest): void {
-    const [from, view] = [this.searchText, this.views.current];
+    const from = this.searchText;
+    const view = this.views.current;
     this.request(request);
     if (this.state !== undefined && request.search === this.searchText)
       this.followed = { from, to: this.searchText, view, toView: this.views.current };
@@ -319,7 +319,7 @@ export class ExplorerTab implements vscode.Disposable {
     this.setSearch(isKept ? this.searchText : (search ?? this.searchText));
     if (event !== undefined) this.table.select(event);
     if (live !== undefined) this.live.set(live);
-    if (readAction === ReadAction.reload) this.document.source.requestRetries?.();
+    if (readAction?.kind === 'reload') this.document.source.requestRetries?.();
     if (readAction !== undefined) this.loading.loader.request(readAction, this.search);
     this.focus = focus ?? this.focus;
     if (readAction !== undefined) this.notes.clear();
@@ -388,7 +388,7 @@ export class ExplorerTab implements vscode.Disposable {
         this.follow(message.link, message.event).catch((error: unknown) => this.fail(error));
         break;
       case 'action':
-        this.actions.run(message.id);
+        this.actions.receive(message.action);
         break;
       case 'lines':
       case 'top':
@@ -431,7 +431,8 @@ export class ExplorerTab implements vscode.Disposable {
   /** @param saved the state that VS Code has kept for the page */
   private loadPage(saved: PageState | undefined): void {
     const isRestored = this.isFirstLoad && saved !== undefined;
-    [this.isReady, this.isFirstLoad] = [true, false];
+    this.isReady = true;
+    this.isFirstLoad = false;
     const inherited = saved === undefined ? this.state : undefined;
     this.outbox.send({ type: 'strings', strings: explorerStrings(), state: inherited });
     this.searches.seen = 0;

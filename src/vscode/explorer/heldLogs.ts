@@ -3,7 +3,6 @@ import { toExploredLog } from '../../answers/explorerModel/exploredLog';
 import type { ExplorerFacts } from '../../answers/explorerModel/explorerFacts';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
-import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import type { TailViewer } from '../../answers/loaders/logLoader';
 import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { parseSearch } from '../../log/search/parseSearch';
@@ -35,7 +34,7 @@ export class HeldExplorerLogs implements HeldLogs {
   ) {
     const { loading, nowMs, safety } = document.source;
     this.search = parseSearch(search, clockOfNow(msToUsecs(nowMs())));
-    if (isWhole === true) loading.loader.request(ReadAction.rest, this.search);
+    if (isWhole === true) loading.loader.request({ kind: 'readRest' }, this.search);
     this.firstRead = loading.loadFor(this.search, this.closed.signal);
     if (isTail) loading.follow(this.viewer);
     const onChange = (): void => {

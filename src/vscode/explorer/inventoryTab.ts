@@ -12,7 +12,6 @@ import type {
 } from '../../webview/explorer/inventory/inventoryMessages';
 import { inventoryStrings } from '../../webview/explorer/inventory/inventoryStrings';
 import type { Badge } from '../../webview/explorer/messages';
-import { runListingAction } from './listingActions';
 import { firstScreenLines } from './modelScheduler';
 import type { TabView, ViewContext } from './tabView';
 import { executeCommand } from '../platform/commandIds';
@@ -120,9 +119,6 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
         vscode.env.clipboard
           .writeText(this.displayed?.command ?? '')
           .then(() => showToast(vscode.l10n.t('Copied the command.')), logError);
-        break;
-      case 'listing':
-        runListingAction(message.action, this.context).catch(logError);
     }
   }
 }

@@ -1,24 +1,15 @@
 /** What the links beside a listing in the Users and Keys views do. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
-import { ListingAction } from '../../answers/explorerModel/inventory/inventoryNotes';
 import { parseListingTime } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import type { ViewContext } from './tabView';
 import { askText, pickItem } from '../ui/prompts';
-import { executeCommand } from '../platform/commandIds';
 
 type ListingContext = Pick<ViewContext, 'document' | 'host'>;
 
-export async function runListingAction(id: string, context: ListingContext): Promise<void> {
-  if (id === ListingAction.add) await executeCommand('cloudhsm.addListing');
-  else if (id.startsWith(ListingAction.time))
-    await setTime(id.slice(ListingAction.time.length), context);
-  else await offerActions(id.slice(ListingAction.menu.length), context);
-}
-
-async function offerActions(path: string, context: ListingContext): Promise<void> {
+export async function showListingMenu(path: string, context: ListingContext): Promise<void> {
   const { document, host } = context;
   const isAdded = host.listings.of(document.uri).some(({ file }) => file === path);
   const remove = {
@@ -31,13 +22,16 @@ async function offerActions(path: string, context: ListingContext): Promise<void
       label: vscode.l10n.t('Open'),
       run: () => vscode.commands.executeCommand('vscode.open', vscode.Uri.file(path)),
     },
-    { label: vscode.l10n.t('Set Its Time…'), run: () => setTime(path, context) },
+    { label: vscode.l10n.t('Set Its Time…'), run: () => askListingTime(path, context) },
     ...(isAdded ? [remove] : []),
   ];
   await (await pickItem(items, { title: titleOf(path) }))?.run();
 }
 
-async function setTime(path: string, { document, host }: ListingContext): Promise<void> {
+export async function askListingTime(
+  path: string,
+  { document, host }: ListingContext,
+): Promise<void> {
   const now = document.source.nowMs();
   const hint = vscode.l10n.t('Type a day such as 2026-04-17, or a time (UTC).');
   const typed = await askText({

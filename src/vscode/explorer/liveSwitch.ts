@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import * as l10n from '@vscode/l10n';
-import { ReadAction, warningNote } from '../../answers/explorerModel/pageNotes';
+import { warningNote } from '../../answers/explorerModel/pageNotes';
 import type { Overview, PageNote } from '../../answers/explorerModel/viewModel';
 import { tabName, baseName } from '../addresses/tabName';
 import { describeLive, type LiveMode } from './liveStatus';
@@ -99,7 +99,7 @@ export class LiveSwitch {
       'Paused. Events waiting: {0}.',
       count(this.loading.loaded) - count(this.logs),
     );
-    return [warningNote(text, { id: ReadAction.live, label: l10n.t('Resume') })];
+    return [warningNote(text, { kind: 'resumeLive', label: l10n.t('Resume') })];
   }
 
   /** Updates the status bar and the context key for the tail's keybindings. */

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { plainNote, warningNote } from '../../answers/explorerModel/pageNotes';
 import { explorerScheme } from '../addresses/schemes';
-import type { PageNote, Overview } from '../../answers/explorerModel/viewModel';
+import type { PageAction, PageNote, Overview } from '../../answers/explorerModel/viewModel';
 import type { Listing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
 import { shortNameTag } from '../ui/clusterTitle';
@@ -19,7 +19,7 @@ export function addLoadingStatus(
   remedyLabel: string,
 ): Overview {
   const { error, isReading, loader, loaded } = source.loading;
-  const remedy = { id: 'remedy', label: remedyLabel };
+  const remedy: PageAction = { kind: 'remedy', label: remedyLabel };
   const failure = error && warningNote(printable(error.message, 2048), remedy);
   const hasEvents = loaded.logs.some(({ log }) => log.length > 0);
   const hasClients = (loaded.clients ?? []).length > 0;
@@ -30,7 +30,7 @@ export function addLoadingStatus(
     const title = `${printable(cluster.nameTag, 256)} (${id})`;
     coverage.cluster = { name: shortNameTag(cluster.nameTag), id, title };
   }
-  const add = { id: 'addLogs', label: l10n.t('Add the audit log…') };
+  const add: PageAction = { kind: 'addLogs', label: l10n.t('Add the audit log…') };
   if (hasClients && !hasEvents && !isReading && !loader.canFetch)
     coverage.notes.push(plainNote(l10n.t('Not linked to a cluster'), add));
   if (isReading || hasEvents || hasClients) {
@@ -38,12 +38,10 @@ export function addLoadingStatus(
   }
   if (failure !== undefined)
     return { ...overview, coverage, empty: { content: failure.content, actions: [remedy] } };
-  const actions = [
-    ...(loader.canFetch ? [{ id: 'noLogs', label: l10n.t('Why Are There No Logs?') }] : []),
-    ...(uri.scheme === explorerScheme
-      ? []
-      : [{ id: 'plainText', label: l10n.t('Open as Raw Text') }]),
-  ];
+  const actions: PageAction[] = [];
+  if (loader.canFetch) actions.push({ kind: 'noLogs', label: l10n.t('Why Are There No Logs?') });
+  if (uri.scheme !== explorerScheme)
+    actions.push({ kind: 'plainText', label: l10n.t('Open as Raw Text') });
   const text = loader.canFetch ? undefined : loneListText(loaded.listings ?? []);
   if (text !== undefined)
     return { ...overview, coverage, empty: { content: [{ text }], actions: [add, ...actions] } };

@@ -1,21 +1,17 @@
 import * as vscode from 'vscode';
-import { openRulesAction } from '../../answers/explorerModel/findings/findingNotes';
-import { showGapAction } from '../../answers/explorerModel/missingEvents';
-import { parseSearchAction } from '../../answers/explorerModel/overview/emptyState';
-import { ReadAction } from '../../answers/explorerModel/pageNotes';
-import { parseReadBeforeAction } from '../../answers/explorerModel/unreadLogins';
+import { type ExplorerAction, isExplorerAction } from '../../answers/explorerModel/explorerAction';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { asHumanError } from '../../sources/humanError';
 import { noLogsUri } from '../addresses/noLogsAddress';
 import type { ExplorerDocument } from './explorerSource';
 import type { TabHost } from './tabHost';
+import { askListingTime, showListingMenu } from './listingActions';
 import type { LiveSwitch } from './liveSwitch';
 import type { TabSearches } from './tabSearches';
 import type { TabTable } from './tabTable';
 import type { TabContext } from './tabView';
 import { remedyButton } from '../ui/remedies';
 import { executeCommand } from '../platform/commandIds';
-import { leaveScopeId } from '../../answers/explorerModel/streamScope';
 
 interface ActionParts {
   readonly document: ExplorerDocument;
@@ -43,14 +39,15 @@ export class TabActions {
     }
     const run = (): void => {
       live.set();
-      this.tab.request({ readAction: ReadAction.reload });
+      this.tab.request({ readAction: { kind: 'reload' } });
     };
     return error && (remedyButton(error, run) ?? { title: vscode.l10n.t('Try Again'), run });
   }
 
-  /** Runs a `PageAction` by its id. */
-  run(id: string): void {
-    this.act(id).catch((error: unknown) => this.showError(error));
+  /** Runs an action that the page sent. This is the one place that checks it. */
+  receive(action: unknown): void {
+    if (isExplorerAction(action)) this.run(action).catch((error: unknown) => this.showError(error));
+    else this.parts.host.logError(new Error('The page sent an action that is not valid.'));
   }
 
   copyLink(search: string, event: string): void {
@@ -67,26 +64,74 @@ export class TabActions {
     void vscode.window.showErrorMessage(withoutLinks(asHumanError(error).message));
   }
 
-  private async act(id: string): Promise<void> {
-    const { document, host, table, searches } = this.parts;
+  private async run(action: ExplorerAction): Promise<void> {
+    const { tab, parts } = this;
+    const { document, host, table, searches } = parts;
     const { address, uri } = document;
     const { commands } = vscode;
-    if (id === 'copyText') table.copyRawText();
-    else if (id === showGapAction) table.showGap();
-    else if (id === leaveScopeId) await this.parts.leaveScope();
-    else if (id === 'saveSearch') await searches.save();
-    else if (id === 'otherTime') await searches.askForTime();
-    else if (id === 'openInLog') await executeCommand('cloudhsm.goToRawEvent');
-    else if (id === 'addLogs') await executeCommand('cloudhsm.mergeLogs');
-    else if (id === 'writeReport') await executeCommand('cloudhsm.writeAuditReport');
-    else if (id === openRulesAction) await commands.executeCommand('vscode.open', host.rules.uri);
-    else if (id === 'remedy') await this.remedy?.run();
-    else if (id === 'plainText') await commands.executeCommand('vscode.openWith', uri, 'default');
-    else if (id === 'noLogs' && address.kind === 'cluster')
-      await commands.executeCommand('markdown.showPreview', noLogsUri(address));
-    else if (id === ReadAction.live) this.tab.request({ live: 'on' });
-    else if (parseReadBeforeAction(id) !== undefined)
-      this.tab.request({ readAction: id, event: table.selectedId });
-    else this.tab.request({ search: parseSearchAction(id), readAction: id });
+    switch (action.kind) {
+      case 'reload':
+      case 'readMore':
+      case 'readRest':
+      case 'readRestOfSearch':
+      case 'searchUnread':
+      case 'fetchGaps':
+        tab.request({ readAction: action });
+        break;
+      case 'readBefore':
+        tab.request({ readAction: action, event: table.selectedId });
+        break;
+      case 'search':
+        tab.request({ search: action.search });
+        break;
+      case 'resumeLive':
+        tab.request({ live: 'on' });
+        break;
+      case 'remedy':
+        await this.remedy?.run();
+        break;
+      case 'saveSearch':
+        await searches.save();
+        break;
+      case 'otherTime':
+        await searches.askForTime();
+        break;
+      case 'leaveScope':
+        await parts.leaveScope();
+        break;
+      case 'copyText':
+        table.copyRawText();
+        break;
+      case 'showGap':
+        table.showGap();
+        break;
+      case 'openInLog':
+        await executeCommand('cloudhsm.goToRawEvent');
+        break;
+      case 'addLogs':
+        await executeCommand('cloudhsm.mergeLogs');
+        break;
+      case 'writeReport':
+        await executeCommand('cloudhsm.writeAuditReport');
+        break;
+      case 'addListing':
+        await executeCommand('cloudhsm.addListing');
+        break;
+      case 'showListingMenu':
+        await showListingMenu(action.file, parts);
+        break;
+      case 'setListingTime':
+        await askListingTime(action.file, parts);
+        break;
+      case 'openRules':
+        await commands.executeCommand('vscode.open', host.rules.uri);
+        break;
+      case 'plainText':
+        await commands.executeCommand('vscode.openWith', uri, 'default');
+        break;
+      case 'noLogs':
+        if (address.kind === 'cluster')
+          await commands.executeCommand('markdown.showPreview', noLogsUri(address));
+    }
   }
 }

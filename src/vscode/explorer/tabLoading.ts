@@ -1,5 +1,4 @@
 import * as vscode from 'vscode';
-import { ReadAction } from '../../answers/explorerModel/pageNotes';
 import type { Search } from '../../log/search/search';
 import { type HumanError, asHumanError } from '../../sources/humanError';
 import type {
@@ -86,7 +85,7 @@ export class TabLoading implements vscode.Disposable {
   reloadStale(logs: LoadedLogs | undefined, search: Search): void {
     if (this.isReading || logs !== this.loaded || logs === this.stale) return;
     this.stale = logs;
-    this.loader.request(ReadAction.replaceFiles, search);
+    this.loader.request({ kind: 'replaceFiles' }, search);
     void this.loadFor(search);
   }
 

@@ -1,3 +1,4 @@
+import type { ReadAction } from '../../answers/explorerModel/explorerAction';
 import type { PageCommand, ViewId } from '../../webview/explorer/messages';
 import type { LiveMode } from './liveStatus';
 
@@ -11,8 +12,7 @@ export interface TabRequest {
   /** Whether to fetch the event if it is older than what the search reads, and to say if it is gone. */
   readonly isLinked?: boolean;
   readonly live?: LiveMode;
-  /** An action id for the tab's loader: see `ReadAction`. */
-  readonly readAction?: string;
+  readonly readAction?: ReadAction;
   readonly focus?: PageCommand;
   /** Defaults to Events if an `event` is given. */
   readonly view?: ViewId;

@@ -86,7 +86,9 @@ export class TabTable {
 
   /** Selects an event by its id. The next `show` that lists it scrolls to it. */
   select(event: string): void {
-    [this.selected, this.isRevealDue, this.hasDetails] = [{ id: event }, true, true];
+    this.selected = { id: event };
+    this.isRevealDue = true;
+    this.hasDetails = true;
     this.anchor = undefined;
   }
 
@@ -243,9 +245,9 @@ export class TabTable {
   private showDetails(line: number | undefined): void {
     const details = line === undefined ? undefined : this.tab.model.details(line);
     const actions = [
-      { id: 'copyText', label: vscode.l10n.t('Copy') },
-      { id: 'openInLog', label: vscode.l10n.t('Open in the log') },
-    ];
+      { kind: 'copyText', label: vscode.l10n.t('Copy') },
+      { kind: 'openInLog', label: vscode.l10n.t('Open in the log') },
+    ] as const;
     this.details = details && { ...details, actions };
     this.tab.send({ type: 'details', details: this.details });
   }

@@ -1,6 +1,7 @@
 import type { HoverDescription } from '../../log/reference/hoverDescription';
 import type { Suggestion } from '../../log/search/suggestions';
 import type { EventDetails, TableLine, Overview } from '../../answers/explorerModel/viewModel';
+import type { ExplorerAction } from '../../answers/explorerModel/explorerAction';
 import type { RowRef } from '../../answers/explorerModel/table/rowRef';
 import type { explorerStrings } from './explorerStrings';
 
@@ -184,5 +185,4 @@ export type FromPage =
   | { readonly type: 'life'; readonly toOrigin: boolean }
   /** Copies the rows that `select` has named, or all rows, as text. */
   | { readonly type: 'copy'; readonly isAll: boolean }
-  /** Runs a `PageAction` by id. */
-  | { readonly type: 'action'; readonly id: string };
+  | { readonly type: 'action'; readonly action: ExplorerAction };

@@ -74,7 +74,7 @@ class Page {
     const links: LinkHost = {
       term: (term, not) => send({ type: 'term', term, not }),
       follow: (search, event) => this.follow(search, event),
-      act: (id) => send({ type: 'action', id }),
+      act: (action) => send({ type: 'action', action }),
     };
     this.scope = new ScopeChip(links);
     this.links = links;
@@ -84,7 +84,7 @@ class Page {
       suggest: (text, caret) => send({ type: 'suggest', text, caret }),
       remember: (text) => send({ type: 'remember', text }),
       leave: () => this.focusView(),
-      save: () => links.act('saveSearch'),
+      save: () => links.act({ kind: 'saveSearch' }),
     });
     const beginTerm = (text: string): void => this.search.begin(text);
     this.times = new TimeMenu(strings.time);
@@ -303,7 +303,7 @@ class Page {
         ...one,
         choose: () => send({ type: 'time', term: one.term }),
       })),
-      { label: strings.otherTime, isChosen: false, choose: () => links.act('otherTime') },
+      { label: strings.otherTime, isChosen: false, choose: () => links.act({ kind: 'otherTime' }) },
     ]);
   }
 

@@ -1,3 +1,4 @@
+import type { ExplorerAction } from '../../answers/explorerModel/explorerAction';
 import type { PageAction, RichText, PageNote } from '../../answers/explorerModel/viewModel';
 import { button, element } from '../rendering';
 
@@ -7,7 +8,7 @@ export interface LinkHost {
   term(term: string, isNegated: boolean): void;
   /** Navigates to another search, and selects an event by its id. Escape goes back. */
   follow(search: string, event?: string): void;
-  act(id: string): void;
+  act(action: ExplorerAction): void;
 }
 
 /**
@@ -19,7 +20,7 @@ export function renderRichText(parts: RichText, host: LinkHost, isTabStop = true
     if (citation !== undefined) {
       return element('a', { class: 'link', href: citation.url, title: citation.tooltip }, text);
     }
-    if (action !== undefined) return actionButton({ id: action, label: text }, host);
+    if (action !== undefined) return actionButton({ ...action, label: text }, host);
     if (search !== undefined) {
       const follow = ({ altKey }: MouseEvent): void =>
         altKey && term !== undefined ? host.term(term, true) : host.follow(search, event);
@@ -56,8 +57,8 @@ export function renderParagraph(parts: RichText, host: LinkHost): readonly Node[
 }
 
 /** A link that runs an action. */
-export function actionButton({ id, label }: PageAction, host: LinkHost): HTMLButtonElement {
-  return button(label, () => host.act(id), { class: 'link' });
+export function actionButton(action: PageAction, host: LinkHost): HTMLButtonElement {
+  return button(action.label, () => host.act(action), { class: 'link' });
 }
 
 /** Renders a note's sentence, followed by its action. */

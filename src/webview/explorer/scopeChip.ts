@@ -15,7 +15,7 @@ export class ScopeChip {
     const { label, title, remove } = scope;
     this.root.replaceChildren(
       element('span', { title }, label),
-      iconButton('close', remove.label, () => this.host.act(remove.id)),
+      iconButton('close', remove.label, () => this.host.act(remove)),
     );
   }
 }

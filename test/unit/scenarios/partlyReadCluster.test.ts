@@ -16,6 +16,8 @@ import { linesOf, textOf } from '../../fixtures/exploredCluster';
 import { toSearch } from '../../fixtures/filters';
 import { useGroupEndpoint } from '../cli/cloudwatch/groupEndpoint';
 import { type ScratchCache, scratchCache, stream } from '../sources/fetch/scratchCache';
+import type { ExplorerAction } from '../../../src/answers/explorerModel/explorerAction';
+import { asReadAction } from '../../fixtures/pageActions';
 
 const { cluster } = stream;
 /** About half a day. */
@@ -42,9 +44,9 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
   afterEach(() => scratch.remove());
 
   /** Runs an action if there is one, reads what the search needs, and shows it. */
-  async function find(text: string, action?: string): Promise<ExplorerModel> {
+  async function find(text: string, action?: ExplorerAction): Promise<ExplorerModel> {
     const search = toSearch(text);
-    if (action !== undefined) tab.logs.request(action, search);
+    if (action !== undefined) tab.logs.request(asReadAction(action), search);
     if (tab.logs.needsRead(search))
       await tab.logs.read(search, tab.show, new AbortController().signal);
     const model = new ExplorerModel({ nowMs: () => Date.now(), locale: 'en' });
@@ -145,7 +147,7 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
     await find('cleanup');
     assert.match(notesOf('cleanup').join(), /^!Not read: [^.]*\. \[Read the rest\],\[Read more\]$/);
     const [{ action } = assert.fail()] = tab.logs.notes(toSearch('cleanup'));
-    assert.equal((await find('cleanup', action?.id)).overview.coverage.shown, 6);
+    assert.equal((await find('cleanup', action)).overview.coverage.shown, 6);
     assert.deepEqual(notesOf('cleanup'), []);
   });
 
@@ -155,7 +157,7 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
     await find(search);
     const [{ action } = assert.fail()] = tab.logs.notes(toSearch(search));
     assert.equal(action?.label, 'Read the rest');
-    await find(search, action.id);
+    await find(search, action);
     const isUnread = (terms: string): boolean =>
       notesOf(`cleanup ${terms}`).join().startsWith('!Not read');
     assert.ok(!isUnread(`hsm:${hsm} since:2026-03-07 until:2026-03-10`));
@@ -165,7 +167,7 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
 
   it('reads a later search before the rest of an earlier one', async () => {
     const [{ action } = assert.fail()] = tab.logs.notes(toSearch('cleanup'));
-    tab.logs.request(action!.id, toSearch('cleanup'));
+    tab.logs.request(asReadAction(action), toSearch('cleanup'));
     const before = endpoint.requests.length;
     await find('since:2026-03-05T10:00Z until:2026-03-05T11:00Z');
     const [first] = endpoint.requests.slice(before).flatMap(({ input }) => {

@@ -583,10 +583,10 @@ describe("the explorer's page in a browser of its own", () => {
       view: 'findings',
       message: { strings: findingsStrings(), findings },
     });
-    const actions = [{ id: 'remedy', label: 'Sign In' }];
+    const actions = [{ kind: 'remedy', label: 'Sign In' }] as const;
     await show({ empty: { content: [{ text: 'The session has expired.' }], actions } }, []);
     await page.locator('.notice', { hasText: 'expired' }).getByRole('button').click();
-    await waitForMessage('action', { id: 'remedy' });
+    await waitForMessage('action', { action: actions[0] });
   });
 
   it('loses no click on a checkbox, a card or the notes when Findings is redrawn meanwhile', async () => {
@@ -711,7 +711,7 @@ describe("the explorer's page in a browser of its own", () => {
     await open({ size: { width: 700, height: 710 }, state: { search: '', view: 'keys' } });
     const texts = hostileTexts.map(({ text }) => text);
     const notes = texts.map((text) => ({
-      content: [{ text }, { text, action: text }],
+      content: [{ text }, { text, action: { kind: 'showListingMenu', file: text } as const }],
       isWarning: true,
     }));
     const top = texts.map((text): InventoryLine => {
@@ -729,7 +729,12 @@ describe("the explorer's page in a browser of its own", () => {
     ];
     const inventory: InventoryViewModel = {
       ...{ version: 1, lines: top.length, count: '', asOf: undefined, sorting: undefined, columns },
-      ...{ notes, listings: notes, command: texts.join(), add: { id: '', label: '' } },
+      ...{
+        notes,
+        listings: notes,
+        command: texts.join(),
+        add: { kind: 'addListing' as const, label: '' },
+      },
       empty: undefined,
       groups: texts.map((id) => ({ id, title: id, summary: id, items: [[{ text: id }]] })),
     };

@@ -67,7 +67,7 @@ describe('the page of an interrupted explorer, in a browser of its own', () => {
       const overview = { ...incident, coverage: { ...incident.coverage, notes } };
       return view.send({ type: 'overview', overview, top: 0, selected: undefined });
     };
-    const failure = warningNote('Refused.', { id: 'remedy', label: 'Try Again' });
+    const failure = warningNote('Refused.', { kind: 'remedy', label: 'Try Again' });
     await page.locator('.grid:focus').waitFor();
     await showNotes(failure);
     await page.getByRole('button', { name: 'Try Again' }).press('Enter');

@@ -14,12 +14,10 @@ import type { FindingsViewModel } from './findingsViewModel';
 import { leaveScopeAction } from '../streamScope';
 import { isEmptySearch, type Search } from '../../../log/search/search';
 
-/** Opens the rules file. */
-export const openRulesAction = 'openRules';
 const maxUntested = 3;
 
 function openRules(): PageAction {
-  return { id: openRulesAction, label: l10n.t('Open the rules file') };
+  return { kind: 'openRules', label: l10n.t('Open the rules file') };
 }
 
 /** Says why there is no verdict, so that an empty view is never taken for a clean one. */
@@ -95,7 +93,7 @@ export function offerRest({
   unread = [],
 }: ExplorerState): PageAction | undefined {
   const canRead = canFetch && !isReading && unread.length > 0;
-  return canRead ? readRestAction('rest') : undefined;
+  return canRead ? readRestAction('readRest') : undefined;
 }
 
 /** Points out mistakes in the team's rules. The section on what was not tested has all of them. */

@@ -28,7 +28,6 @@ import {
 } from './inventory';
 import {
   inventoryLimitNotes,
-  ListingAction,
   type ListingNotes,
   describeInventoryListings,
   scopeEndNote,
@@ -271,7 +270,7 @@ export class InventoryModel {
       listings: built?.listings ?? [],
       command: built?.command,
       add: {
-        id: ListingAction.add,
+        kind: 'addListing',
         label: kind === 'keys' ? l10n.t('Add a key list…') : l10n.t('Add a user list…'),
       },
       empty:

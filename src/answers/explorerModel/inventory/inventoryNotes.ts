@@ -11,12 +11,9 @@ import type { NamedListing } from '../../../log/listings/listing';
 import { printable } from '../../../log/text/printable';
 import type { ExplorerFacts } from '../explorerFacts';
 import { plainNote, warningNote } from '../pageNotes';
-import type { PageNote, RichTextPart } from '../viewModel';
+import type { PageAction, PageNote, RichTextPart } from '../viewModel';
 import type { InventoryFacts } from './inventory';
 import type { InventoryKind, InventoryViewModel } from './inventoryViewModel';
-
-/** The ids of actions. For `menu` and `time`, the listing's path is appended. */
-export const ListingAction = { add: 'addListing', menu: 'listing ', time: 'listingTime ' } as const;
 
 export type ListingNotes = Pick<InventoryViewModel, 'listings' | 'command'>;
 
@@ -79,7 +76,7 @@ function nameOf(file: string): string {
 /** Replaces `{0}` with a file's name, which is a link unless the file is the sample's. */
 function fillFileName(sentence: string, file: string): readonly RichTextPart[] {
   const at = sentence.indexOf('{0}');
-  const action = isAbsolute(file) && { action: ListingAction.menu + file };
+  const action = isAbsolute(file) && { action: { kind: 'showListingMenu', file } as const };
   return [
     { text: sentence.slice(0, at) },
     { text: nameOf(file), ...action },
@@ -102,7 +99,7 @@ function sourceNote(
   const rest = isAssumed
     ? l10n.t(': {0} Its time is assumed to be the end of the log.', fit)
     : l10n.t(' of {0}: {1}', when, fit);
-  const action = { id: ListingAction.time + file, label: l10n.t('Set its time…') };
+  const action: PageAction = { kind: 'setListingTime', file, label: l10n.t('Set its time…') };
   return {
     content: [...fillFileName(isWarning ? '{0}' : source, file), { text: rest }],
     isWarning,
@@ -156,7 +153,10 @@ export function inventoryLimitNotes(
   if (facts.lacksOtherHsms(at)) {
     const text = oneHsmReason();
     notes.push(
-      warningNote(text, state.canFetch ? undefined : { id: 'addLogs', label: l10n.t('Add logs…') }),
+      warningNote(
+        text,
+        state.canFetch ? undefined : { kind: 'addLogs', label: l10n.t('Add logs…') },
+      ),
     );
   }
   if (!facts.record.isFromStart && !hasListing) {

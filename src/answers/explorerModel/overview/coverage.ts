@@ -7,7 +7,7 @@ import { clientClockNotes } from '../client/clientFindings';
 import { plainNote, warningNote } from '../pageNotes';
 import type { TimeFormatter } from '../timeFormatter';
 import { spanSeveralClusters } from '../exploredLog';
-import { fetchGapsAction, type MissingEvents, filterGaps, showGapAction } from '../missingEvents';
+import { fetchGapsAction, type MissingEvents, filterGaps } from '../missingEvents';
 import type { Coverage, PageNote } from '../viewModel';
 import { type ExplorerFacts, unreadTimesOfSearch } from '../explorerFacts';
 import type { SearchSelection } from '../selection';
@@ -149,7 +149,8 @@ function formatSpan(
   const { events, format } = facts;
   const { times } = events.columns;
   const [start = NaN, end = NaN] = searched?.ends ?? [times[0], times[events.length - 1]];
-  const [first, last] = [Math.max(start, from), Math.min(end, to - 1)];
+  const first = Math.max(start, from);
+  const last = Math.min(end, to - 1);
   const which = formatHsms(facts, searched);
   if (!Number.isFinite(last))
     return which === '' ? l10n.t('Without times') : l10n.t('{0}, without times', which);
@@ -207,7 +208,8 @@ function missingNote(
     const text = isWhole ? l10n.t('None missing') : l10n.t('None missing in what was read');
     return plainNote(text);
   }
-  const content = [{ text: l10n.t('{0} missing', format.count(count)), action: showGapAction }];
+  const action = { kind: 'showGap' } as const;
+  const content = [{ text: l10n.t('{0} missing', format.count(count)), action }];
   const note = { content, isWarning: true, title: l10n.t('Go to the gap') };
   return canFetch ? { ...note, action: fetchGapsAction(...missing.slice(-maxFetched)) } : note;
 }

@@ -41,12 +41,7 @@ export function buildEmptyState(facts: ExplorerFacts, search: Search): Overview[
   };
 }
 
-/** An action that runs another search. `parseSearchAction` parses its id. */
+/** An action that runs another search. */
 export function searchAction(search: string, label: string): PageAction {
-  return { id: `search ${search}`, label };
-}
-
-/** The search in an action id; undefined for other actions. */
-export function parseSearchAction(id: string): string | undefined {
-  return id.startsWith('search ') ? id.slice('search '.length) : undefined;
+  return { kind: 'search', search, label };
 }

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { ReadAction } from '../../../answers/explorerModel/pageNotes';
+import type { ReadAction } from '../../../answers/explorerModel/explorerAction';
 import { searchOfTime } from '../../../log/search/searchText';
 import { findFieldAt } from '../../../log/embedded/embeddedFields';
 import { holdsEvents } from '../../../answers/input/textKind';
@@ -225,7 +225,7 @@ export async function findSampleUri({ sourceOf }: CommandContext): Promise<vscod
 }
 
 export const searchEvents = createExplorerCommand(() => ({ focus: 'focusSearch' }));
-export const searchAgain = createExplorerCommand(() => ({ readAction: ReadAction.reload }));
+export const searchAgain = createExplorerCommand(() => ({ readAction: { kind: 'reload' } }));
 export const openTimeRange = createExplorerCommand(() => ({ focus: 'focusTime' }));
 export const resumeTail = createExplorerCommand(() => ({ live: 'on' }));
 export const pauseTail = createExplorerCommand(() => ({ live: 'paused' }));
@@ -255,7 +255,7 @@ export const showLiveEvents: CommandFactory = (context) => async (chosen?: LogAr
 };
 
 /** Runs `onStream` in a text editor; in an explorer, sends the request to its tab instead. */
-export function orInExplorer(readAction: string, onStream: CommandFactory): CommandFactory {
+export function orInExplorer(readAction: ReadAction, onStream: CommandFactory): CommandFactory {
   return (context) => {
     const command = onStream(context);
     return async (...args) => {

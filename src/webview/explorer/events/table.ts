@@ -451,7 +451,7 @@ export class EventGrid {
   /** Runs a gap's action or focuses an event's raw text. */
   private enter(): void {
     const [action] = this.selected?.kind === 'gap' ? this.selected.actions : [];
-    if (action !== undefined) this.host.act(action.id);
+    if (action !== undefined) this.host.act(action);
     else if (this.active !== undefined) {
       this.select(this.active); // the details may be closed
       this.host.openText();

@@ -42,7 +42,7 @@ class FindingsView implements PageView<ToFindings> {
 
   constructor(private readonly host: ViewHost<FromFindings, FindingsState>) {
     this.state = host.savedState ?? {};
-    this.tools = button(host.strings.writeReport, () => host.act('writeReport'));
+    this.tools = button(host.strings.writeReport, () => host.act({ kind: 'writeReport' }));
     this.wide.addEventListener('change', () => this.draw());
     takeKeys(this.root, (key, event) => this.handleKey(key, event));
     this.root.addEventListener('focusin', ({ target }) => {
@@ -83,7 +83,7 @@ class FindingsView implements PageView<ToFindings> {
   }
 
   showOverview({ empty }: Overview): void {
-    const action = empty?.actions.find(({ id }) => id === 'remedy');
+    const action = empty?.actions.find(({ kind }) => kind === 'remedy');
     const failure = empty && action && { content: empty.content, isWarning: true, action };
     if (JSON.stringify(failure) === JSON.stringify(this.failure)) return;
     this.failure = failure;
@@ -147,7 +147,7 @@ class FindingsView implements PageView<ToFindings> {
 
   private renderNotice(note: PageNote): HTMLElement {
     const look = note.isWarning ? 'notice isWarning' : 'notice';
-    const attributes = { class: look, 'data-key': note.action?.id ?? '' };
+    const attributes = { class: look, 'data-key': note.action?.kind ?? '' };
     return element('p', attributes, ...renderNote(note, this.host));
   }
 

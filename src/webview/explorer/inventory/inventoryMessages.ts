@@ -27,7 +27,6 @@ export type FromInventory =
   | LinesRequest
   | { readonly type: 'sort'; readonly sorting: Sorting | undefined }
   | { readonly type: 'select'; readonly row: string }
-  | { readonly type: 'listing'; readonly action: string }
   | { readonly type: 'now' | 'chooseTime' | 'copyCommand' };
 
 /** The state that survives a reload. The time is part of the search. */

@@ -30,8 +30,6 @@ class InventoryView implements PageView<ToInventory> {
   private readonly empty = element('div', { class: 'nothing', tabindex: '-1' });
   private readonly groups = element('div', { class: 'groups' });
   private readonly table: InventoryTable;
-  /** Sends the actions on listings to this view's `TabView`, instead of the explorer's general handler. */
-  private readonly listingLinks: LinkHost;
   private state: InventoryState;
   private displayed: InventoryUpdate | undefined;
 
@@ -40,7 +38,6 @@ class InventoryView implements PageView<ToInventory> {
     private readonly host: ViewHost<FromInventory, InventoryState>,
   ) {
     this.state = host.savedState ?? {};
-    this.listingLinks = { ...host, act: (action) => host.send({ type: 'listing', action }) };
     this.table = new InventoryTable({
       ...host,
       label: host.strings[kind],
@@ -122,15 +119,15 @@ class InventoryView implements PageView<ToInventory> {
     inventory: { notes, listings, command, add },
     strings,
   }: InventoryUpdate): void {
-    const { host, listingLinks } = this;
-    const lines = listings.map((note) => renderNoteLine(note, listingLinks));
+    const { host } = this;
+    const lines = listings.map((note) => renderNoteLine(note, host));
     if (command !== undefined) {
       const copy = (): void => host.send({ type: 'copyCommand' });
       const link = button(strings.copy, copy, { class: 'link', 'aria-label': strings.copyTitle });
       lines.push(element('p', { class: 'command' }, element('code', {}, command), link));
     }
     lines[0]?.prepend(svgIcon('file'));
-    lines.at(-1)?.append(' ', actionButton(add, listingLinks));
+    lines.at(-1)?.append(' ', actionButton(add, host));
     this.notes.replaceChildren(
       ...(lines.length === 0
         ? []

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { ReadAction } from '../../../../src/answers/explorerModel/pageNotes';
 import { LogSet } from '../../../../src/answers/logSet/logSet';
 import { sampleClusterName } from '../../../../src/sources/sample/sampleFiles';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
@@ -155,7 +154,7 @@ describe('the logs of a cluster in the explorer', () => {
     let now = await read(logs);
     assert.match(notesText(logs), /^Not read: before 2026-04-\d\d \d\d:\d\d\. \[Read more\]$/);
     while (notesText(logs) !== '') {
-      logs.request(ReadAction.more, all);
+      logs.request({ kind: 'readMore' }, all);
       now = await read(logs);
     }
     assert.equal(storedText(now), joinMessages(stored));
@@ -166,7 +165,7 @@ describe('the logs of a cluster in the explorer', () => {
     const search = toSearch('since:2026-04-17');
     await read(logs, search);
     assert.notDeepEqual(logs.unread(), []);
-    logs.request(ReadAction.rest, search);
+    logs.request({ kind: 'readRest' }, search);
     assert.equal(storedText(await read(logs, search)), joinMessages(stored));
   });
 
@@ -214,12 +213,12 @@ describe('the logs of a cluster in the explorer', () => {
     const tooLong = [{ ...stored[0]!, message: 'x'.repeat(400_000_000) }];
     const result = { events: new Map([[stream.name, tooLong]]), isTooLong: false, unread: [] };
     fetcher.read = () => Promise.resolve({ ...result, failure: undefined });
-    logs.request(ReadAction.rest, search);
+    logs.request({ kind: 'readRest' }, search);
     await assert.rejects(read(logs, search), /holds 400 MB of a stream at most/);
     assert.match(notesText(logs, search), /^Not read: .*\[Search that time\]$/);
 
     await read(logs, toSearch('is:failed until:2026-03-12'));
-    logs.request(ReadAction.search, search);
+    logs.request({ kind: 'searchUnread' }, search);
     const refusals = (log: string) => log.match(/RET_USER_LOGIN_FAILURE/g)?.length;
     assert.equal(refusals(storedText(await read(logs, search))), refusals(joinMessages(stored)));
     const nextWindow = await read(createLoader(new OneHsm(stored)), search);
@@ -246,7 +245,10 @@ describe('the logs of a cluster in the explorer', () => {
     const source = new OneHsm(stored.filter((_, index) => index < 100 || index > 103));
     const logs = createLoader(source);
     const { edition } = await read(logs);
-    const gap = `fetch ${stored[99]!.timestamp} ${stored[104]!.timestamp + 1} ${stream.name}`;
+    const gap = {
+      kind: 'fetchGaps',
+      gaps: [{ hsm: stream.name, from: stored[99]!.timestamp, to: stored[104]!.timestamp + 1 }],
+    } as const;
     logs.request(gap, all);
     await read(logs);
     assert.match(notesText(logs), /missing in CloudWatch, too/);

@@ -4,9 +4,8 @@ import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { toExploredLog } from '../../../../src/answers/explorerModel/exploredLog';
-import { ReadAction } from '../../../../src/answers/explorerModel/pageNotes';
 import { FileLoader } from '../../../../src/answers/loaders/fileLoader';
-import type { LoadedLogs } from '../../../../src/answers/loaders/logLoader';
+import type { LoadAction, LoadedLogs } from '../../../../src/answers/loaders/logLoader';
 import { ChangedFile } from '../../../../src/sources/files/fileBytes';
 import { zipOf } from '../../../fixtures/archives';
 import { clientRecord } from '../../../fixtures/clientLines';
@@ -55,7 +54,7 @@ describe('files in the explorer', () => {
     const [files, tab] = [new FileLoader(() => [archive]), new AbortController()];
     const editions: LoadedLogs[] = [];
     const reload = (): Promise<void> => {
-      files.request(ReadAction.reload);
+      files.request({ kind: 'reload' });
       return files.read(toSearch(''), (now) => (editions[now.edition] = now), tab.signal);
     };
     const readText = (edition: number, row: number) =>
@@ -76,7 +75,10 @@ describe('files in the explorer', () => {
     beforeEach(() => (tab = new AbortController()));
     afterEach(() => tab.abort());
 
-    function reload(files: FileLoader, action: string = ReadAction.reloadFiles): Promise<void> {
+    function reload(
+      files: FileLoader,
+      action: LoadAction = { kind: 'reloadFiles' },
+    ): Promise<void> {
       files.request(action);
       return files.read(toSearch(''), (now) => (loaded = now), tab.signal);
     }
@@ -86,7 +88,7 @@ describe('files in the explorer', () => {
       const files = new FileLoader(() => [file]);
       await reload(files);
       rmSync(file);
-      await assert.rejects(reload(files, ReadAction.replaceFiles), /audit\.log/);
+      await assert.rejects(reload(files, { kind: 'replaceFiles' }), /audit\.log/);
       assert.equal(countOf(loaded), 0);
     });
 
@@ -95,7 +97,7 @@ describe('files in the explorer', () => {
       const files = new FileLoader(() => [file]);
       await reload(files);
       rmSync(file);
-      for (const action of [ReadAction.reloadFiles, ReadAction.reload]) {
+      for (const action of [{ kind: 'reloadFiles' }, { kind: 'reload' }] as const) {
         await assert.rejects(reload(files, action), /audit\.log was deleted or moved/);
         assert.equal(countOf(loaded), events.length);
       }
@@ -111,7 +113,7 @@ describe('files in the explorer', () => {
       rmSync(paths[1]!);
       await assert.rejects(reload(files), /other\.log was deleted.*run Reload Events/);
       assert.equal(countOf(loaded), 3 * events.length);
-      await reload(files, ReadAction.reload);
+      await reload(files, { kind: 'reload' });
       assert.equal(countOf(loaded), events.length);
     });
 

@@ -15,6 +15,7 @@ import {
 } from '../../../fixtures/labelledCluster';
 import { keyList, plainKey } from '../../../fixtures/listings';
 import { runCommand } from '../../cli/fakeIo';
+import { offeredSearch } from '../../../fixtures/pageActions';
 
 const { events, keys } = labelledCluster;
 
@@ -125,7 +126,9 @@ describe('a search for a label', () => {
     const { faults } = atOnce(model.replay());
     assert.match(faults[0]?.sentence ?? '', /No listed key has the label/);
     assert.ok(
-      atOnce(model.diagnose()).diagnosis?.some(({ action }) => action === 'search key:tls-root'),
+      atOnce(model.diagnose()).diagnosis?.some(
+        ({ action }) => offeredSearch(action) === 'key:tls-root',
+      ),
     );
     const unlisted = explorer({ events, keys: '' });
     assert.match(atOnce(unlisted.search('key:a')).faults[0]?.sentence ?? '', /key list/);

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { parseSearchAction } from '../../../../src/answers/explorerModel/overview/emptyState';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { formatDiagnosis } from '../../../../src/log/search/noMatchExplainer';
 import { parseSearch } from '../../../../src/log/search/parseSearch';
@@ -12,6 +11,7 @@ import { clientRecord } from '../../../fixtures/clientLines';
 import { clusterStory, recordLogs } from '../../../fixtures/cluster/clusterStory';
 import { exploredCluster, textOf } from '../../../fixtures/exploredCluster';
 import { runCommand, runOnDisk } from '../../cli/fakeIo';
+import { offeredSearch } from '../../../fixtures/pageActions';
 
 const parse = (text: string) => parseSearch(text, clockOfNow(0));
 
@@ -178,8 +178,7 @@ describe('the diagnosis of a search', () => {
     assert.equal(needsDiagnosis(), true);
     const { diagnosis = [] } = atOnce(model.diagnose());
     assert.equal(needsDiagnosis(), false);
-    const suggestion =
-      parseSearchAction(diagnosis.find(({ action }) => action)?.action ?? '') ?? '';
+    const suggestion = offeredSearch(diagnosis.find(({ action }) => action)?.action) ?? '';
     assert.equal(
       textOf(atOnce(model.search('paymets_app ok')).diagnosis),
       'No event matches “paymets_app”.',

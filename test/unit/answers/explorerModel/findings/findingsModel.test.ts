@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { ReadAction } from '../../../../../src/answers/explorerModel/pageNotes';
 import { groupOfOne } from '../../../../../src/cluster/findings/detect/observations';
 import { toExploredLog } from '../../../../../src/answers/explorerModel/exploredLog';
 import { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
@@ -239,7 +238,7 @@ describe('the Findings view', () => {
     atOnce(model.checkRules());
     const shown = shownFindings(model);
     assert.match(notesOf(shown), /^Only a part .* not be listed\. \[Read the rest\]$/);
-    assert.equal(shown.notes[0]?.action?.id, ReadAction.rest);
+    assert.equal(shown.notes[0]?.action?.kind, 'readRest');
     assert.ok(
       shown.verdict?.notTested.items.some(({ titles }) => titles.includes('A key was exported')),
     );

@@ -1,7 +1,6 @@
 import * as assert from 'node:assert/strict';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { InventoryModel } from '../../../../../src/answers/explorerModel/inventory/inventoryModel';
-import { ReadAction } from '../../../../../src/answers/explorerModel/pageNotes';
 import { toPlainText } from '../../../../../src/answers/explorerModel/viewModel';
 import { readLogs } from '../../../../../src/answers/loaders/fileReading';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
@@ -20,6 +19,7 @@ import {
 import { shownFindings } from '../../../../fixtures/shownFindings';
 import { explorerWithListings, shownInventory } from '../../../../fixtures/shownInventory';
 import { runOnDisk } from '../../../cli/fakeIo';
+import { offeredSearch } from '../../../../fixtures/pageActions';
 
 type Row = Readonly<Record<string, string | boolean | string[] | null>>;
 
@@ -132,7 +132,7 @@ describe('the Users and Keys views of the sample @slow', () => {
     assert.equal(findTerms('users', 'is:failed since:2026-04-17T18:30'), 'user:payments_app');
     const { shown } = shownInventory(model, 'keys', 'nothing until:2026-04-01');
     assert.equal(shown.count, '0 of 7 keys');
-    assert.match(shown.empty!.action!.id, /^search until:2026-04-0/);
+    assert.match(offeredSearch(shown.empty!.action)!, /^until:2026-04-0/);
   });
 
   it('summarise session keys, deleted keys and deleted users below the table', () => {
@@ -230,8 +230,14 @@ describe('the Users and Keys views', () => {
     assert.deepEqual(
       notes.map(({ content }) => [toPlainText(content), content[1]?.action]),
       [
-        ['Calls of AWS KMS from CreateKey.json.', 'listing /lists/CreateKey.json'],
-        ['Calls of AWS KMS from DeleteKey.json.', 'listing /lists/DeleteKey.json'],
+        [
+          'Calls of AWS KMS from CreateKey.json.',
+          { kind: 'showListingMenu', file: '/lists/CreateKey.json' },
+        ],
+        [
+          'Calls of AWS KMS from DeleteKey.json.',
+          { kind: 'showListingMenu', file: '/lists/DeleteKey.json' },
+        ],
       ],
     );
   });
@@ -329,7 +335,7 @@ describe('the Users and Keys views', () => {
     model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
     const { shown, rows } = shownInventory(model, 'keys');
     assert.match(toPlainText(shown.notes[0]!.content), /^Only part of the log is loaded/);
-    assert.equal(shown.notes[0]!.action!.id, ReadAction.rest);
+    assert.equal(shown.notes[0]!.action!.kind, 'readRest');
     assert.equal(rows[0]!.exported, 'Not in log');
   });
 
@@ -355,7 +361,7 @@ describe('the Users and Keys views', () => {
   it('suggest adding the logs of the other HSMs if keys were copied to them', () => {
     const actions = (shownLogs: typeof logs) =>
       shownInventory(explorerWithListings(shownLogs), 'keys').shown.notes.map(
-        ({ action }) => action?.id,
+        ({ action }) => action?.kind,
       );
     assert.ok(actions(logs.slice(0, 1)).includes('addLogs'));
     assert.ok(!actions(logs).includes('addLogs'));

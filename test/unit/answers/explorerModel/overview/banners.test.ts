@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { parseSearchAction } from '../../../../../src/answers/explorerModel/overview/emptyState';
-import { nextGap, showGapAction } from '../../../../../src/answers/explorerModel/missingEvents';
+import { nextGap } from '../../../../../src/answers/explorerModel/missingEvents';
 import { describeKind } from '../../../../../src/answers/explorerModel/table/sentences';
 import { certificateOperations } from '../../../../../src/log/reference/certificateEvents';
 import { opcodes } from '../../../../../src/log/reference/opcodes';
@@ -15,6 +14,7 @@ import {
 } from '../../../../fixtures/exploredCluster';
 import { opcodes as codes, responses } from '../../../../../generators/sample/codes';
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';
+import { offeredSearch } from '../../../../fixtures/pageActions';
 
 describe('the banners and chart of the explorer', () => {
   it('names who tries the old password, since when, and who changed it', () => {
@@ -85,7 +85,7 @@ describe('the banners and chart of the explorer', () => {
     const lost = [events.at(-3), events[20]];
     const model = exploredCluster(cluster, (event) => !lost.includes(event));
     const [, note] = model.overview.coverage.notes;
-    assert.deepEqual(note?.content, [{ text: '2 missing', action: showGapAction }]);
+    assert.deepEqual(note?.content, [{ text: '2 missing', action: { kind: 'showGap' } }]);
     let selected: string | undefined;
     for (const sequence of [...lost, lost[0]].map((event) => event!.sequence)) {
       const gap = nextGap(model.facts.missing, model.parse('nobody'), selected)!;
@@ -249,7 +249,7 @@ describe('the banners and chart of the explorer', () => {
     const model = exploredCluster(clusterStory());
     const { empty } = atOnce(model.search('is:failed since:2026-03-02T08:29:50Z'));
     assert.equal(textOf(empty?.content), 'No event matches in this time range.');
-    assert.equal(parseSearchAction(empty?.actions[0]?.id ?? ''), 'is:failed');
+    assert.equal(offeredSearch(empty?.actions[0]), 'is:failed');
   });
 });
 

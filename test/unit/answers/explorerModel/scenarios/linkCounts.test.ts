@@ -8,7 +8,6 @@ import { buildFindingsBadge } from '../../../../../src/answers/explorerModel/fin
 import { leavesScope } from '../../../../../src/answers/explorerModel/incidentSearch';
 import { InventoryModel } from '../../../../../src/answers/explorerModel/inventory/inventoryModel';
 import type { GroupView } from '../../../../../src/answers/explorerModel/inventory/inventoryViewModel';
-import { parseSearchAction } from '../../../../../src/answers/explorerModel/overview/emptyState';
 import { toEventRef } from '../../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { searchOfTime } from '../../../../../src/log/search/searchText';
@@ -18,6 +17,7 @@ import { partialRollout } from '../../../../fixtures/cluster/partialRollout';
 import { exploredLogs, textOf } from '../../../../fixtures/exploredCluster';
 import { shownFindings } from '../../../../fixtures/shownFindings';
 import { knownClusters } from '../../../../fixtures/workloads/knownClusters';
+import { offeredSearch } from '../../../../fixtures/pageActions';
 
 function numberIn(text: string, form = /(\d[\d,]*)/): number {
   return Number(form.exec(text)?.[1]?.replaceAll(',', ''));
@@ -90,7 +90,7 @@ class LinkFollower {
 
   followNotes(): void {
     const { coverage, diagnosis = [] } = atOnce(this.start().diagnose());
-    const offer = diagnosis.flatMap(({ action = '' }) => parseSearchAction(action) ?? [])[0];
+    const offer = diagnosis.flatMap(({ action }) => offeredSearch(action) ?? [])[0];
     const text = textOf(diagnosis);
     if (offer !== undefined)
       this.checkEvents('offer', text, offer, numberIn(text, /([\d,]+) found/));
