@@ -169,8 +169,21 @@ function offsetOf(zone: string): number {
 const recordTime = /\d{4}-\d\d-\d\dT[\d:.]{8,18}(Z|[+-]\d\d:\d\d) +[A-Z]{4,5} +\[\d+\] ThreadId\(/;
 const zonedTime = /^\[?\d{4}-\d\d-\d\d[T ][\d:.,]{8,18} ?(Z|[+-]\d\d:?\d\d)/m;
 const anyDate = /\b(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d)/;
-const journalHeader = /^-- (?:Logs begin|Journal begins) at [^,]*(?:, ends? at (.*))?/;
+const journalHeader = /^-- (?:Logs begin|Journal begins) at ([^,]*)(?:, ends? at (.*))?/;
+/** A zone without a name is printed as `-03` or `+0545`. */
+const journalZone = /:\d\d ([A-Z]{3,4}|[+-](?:0\d|1[0-4])(?:[0-5]\d)?)\b/;
 const leapDay = /(?:\b(?:feb|févr)\.? 29|\b[IWEF]0229) \d\d:/i;
+
+/**
+ * The offset that all ends of the `journalctl` headers among some lines agree on, or else 0. If the clocks changed
+ * between two ends, a line may be in either zone.
+ */
+function findJournalZoneMs(lines: readonly string[]): number {
+  const ends = lines.flatMap((line) => journalHeader.exec(withoutDecoration(line))?.slice(1) ?? []);
+  const zones = new Set(ends.map((end: string | undefined) => journalZone.exec(end ?? '')?.[1]));
+  const [zone] = zones;
+  return zone === undefined || zones.size > 1 ? 0 : offsetOf(zone) || 0;
+}
 
 /**
  * Client SDK 5 prints the machine's offset, so its records tell the zone of the application's lines.
@@ -178,18 +191,19 @@ const leapDay = /(?:\b(?:feb|févr)\.? 29|\b[IWEF]0229) \d\d:/i;
  * @param nowMs Unix ms, which tells the year if the log does not
  */
 export function inferLogClock(head: string, nowMs: number): LogClock {
-  const [, zone = 'Z'] = recordTime.exec(head) ?? zonedTime.exec(head) ?? [];
-  const zoneMs = offsetOf(zone);
+  const lines = head.split(/\r\n?|\n/);
+  const [, zone] = recordTime.exec(head) ?? zonedTime.exec(head) ?? [];
+  const zoneMs = zone === undefined ? findJournalZoneMs(lines) : offsetOf(zone);
   const findDateMs = (text: string): number => {
     const [, year, month, day, time] = anyDate.exec(text) ?? [];
     return Date.parse(`${year}-${month}-${day}T${time}Z`) - zoneMs;
   };
-  const [firstMs, futureMs] = [findDateMs(head), nowMs + dayMs];
+  const firstMs = findDateMs(head);
+  const futureMs = nowMs + dayMs;
   const clock = { zoneMs, firstMs, futureMs, firstLine: Infinity, journalEndMs: NaN };
   if (!Number.isNaN(firstMs)) {
-    const lines = head.split(/\r\n?|\n/);
     const index = lines.findIndex((line) => anyDate.test(line));
-    const [header, end = ''] = journalHeader.exec(withoutDecoration(lines[index] ?? '')) ?? [];
+    const [header, , end = ''] = journalHeader.exec(withoutDecoration(lines[index] ?? '')) ?? [];
     // `journalctl --follow` names no end.
     const journalEndMs = header === undefined ? NaN : findDateMs(end) || firstMs + 363 * dayMs;
     return { ...clock, firstLine: index + 1, journalEndMs, latestMs: firstMs + halfYearMs };

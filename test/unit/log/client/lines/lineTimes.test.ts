@@ -145,3 +145,53 @@ describe('the time of an application’s line', () => {
     assert.deepEqual(timesIn(`${morning}\n${exception} at 2030-01-01 00:00:00`), [undefined]);
   });
 });
+
+describe('the zone in the header of journalctl', () => {
+  const header = (begin: string, end = begin): string =>
+    `-- Logs begin at Mon 2026-04-06 08:00:01 ${begin}, end at Tue 2026-05-05 10:00:00 ${end}. --`;
+  const line = (time: string): string => `May 04 ${time} host java[812]: ${exception}\n`;
+
+  for (const [zone, time] of [
+    ['CEST', '16:30:00'],
+    ['PDT', '07:30:00'],
+    ['-03', '11:30:00'],
+    ['+0545', '20:15:00'],
+    ['UTC', '14:30:00'],
+  ] as const) {
+    it(`is that of the lines if both ends name ${zone}`, () => {
+      const times = timesIn(`${header(zone)}\n${line(time).repeat(150)}`);
+      assert.deepEqual(new Set(times), new Set([timeMs]));
+    });
+  }
+
+  it('is read in the wording of later versions, in colour and below a prompt', () => {
+    const later = header('CEST').replace('Logs begin', 'Journal begins').replace('end ', 'ends ');
+    for (const top of [later, `\x1b[0;38;5;245m${later}\x1b[0m`, `$ journalctl -u app\r\n${later}`])
+      assert.deepEqual(timesIn(`${top}\n${line('16:30:00')}`), [timeMs], top);
+  });
+
+  for (const [when, top] of Object.entries({
+    'its ends name two zones': header('CET', 'CEST'),
+    'it has no end': '-- Journal begins at Mon 2026-04-06 08:00:01 CEST. --',
+    'its name has several meanings': header('IST'),
+    'its name is unknown': header('WITA'),
+    'another header names another': `${header('CEST')}\n${header('PDT')}`,
+    'the header is part of a message': `2026-05-01 08:00:00 user ${header('CEST')}`,
+  })) {
+    it(`is not used if ${when}`, () => {
+      assert.deepEqual(timesIn(`${top}\n${line('14:30:00')}`), [timeMs]);
+    });
+  }
+
+  it('gives way to the offset in the SDK’s records', () => {
+    const record = clientRecord({ time: '2026-05-04T10:00:00.000+02:00' });
+    const text = `${header('CET')}\nMay 04 10:00:00 host java[812]: ${record}\n${line('16:30:00')}`;
+    assert.deepEqual(timesIn(text), [timeMs]);
+  });
+
+  it('leaves a line of New Year’s night in the right year', () => {
+    const top = header('JST').replace('2026-04-06', '2025-12-01').replace('05-05', '01-01');
+    const times = timesIn(`${top}\n${line('00:30:00').replace('May 04', 'Jan 01')}`);
+    assert.deepEqual(times, [Date.parse('2025-12-31T15:30Z')]);
+  });
+});
