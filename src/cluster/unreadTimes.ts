@@ -1,6 +1,6 @@
 /**
- * Only the time that was read supports a total, a rate, a beginning or an absence. Elsewhere the logs have at
- * most the results of a search, which say nothing about the time around them.
+ * Only the time that was read supports a total, a rate, a beginning, an end or an absence. Elsewhere the logs
+ * have at most the results of a search, which say nothing about the time around them.
  */
 import * as l10n from '@vscode/l10n';
 import type { UsecsRange } from '../log/time/units';
@@ -26,9 +26,25 @@ export class UnreadTimes {
     return this.ranges.some(({ from, to }) => from <= toUsecs && to > fromUsecs);
   }
 
+  /** Whether a moment was not read, so that an event then is the result of a search. */
+  has(timeUsecs: number): boolean {
+    return this.overlaps(timeUsecs, timeUsecs);
+  }
+
   /** Since when everything up to a time was read. For an unread time, that is later than the time itself. */
   readSinceUsecs(timeUsecs: number): number {
     return this.ranges.findLast(({ from }) => from <= timeUsecs)?.to ?? -Infinity;
+  }
+
+  /** The longest part of a range that was read without a break, in µs. */
+  longestReadPart(fromUsecs: number, toUsecs: number): number {
+    let longest = 0;
+    let since = fromUsecs;
+    for (const { from, to } of this.ranges) {
+      longest = Math.max(longest, Math.min(from, toUsecs) - since);
+      since = Math.max(since, to);
+    }
+    return Math.max(longest, toUsecs - since);
   }
 
   /** The longest pause between ascending times that was read in full, in µs. */
@@ -41,7 +57,7 @@ export class UnreadTimes {
 
   /** Keeps the times that were read, and moves the earlier ones across the unread ranges, to measure a rate. */
   closeHoles(times: Float64Array): Float64Array {
-    const read = times.filter((time) => !this.overlaps(time, time));
+    const read = times.filter((time) => !this.has(time));
     const holes = this.ranges.filter(({ to }) => to <= (read.at(-1) ?? -Infinity));
     return read.map((time) =>
       holes.reduce((moved, { from, to }) => (from > time ? moved + to - from : moved), time),

@@ -49,7 +49,8 @@ export const failingCommands: Detector<ActionRow> = {
         if (measured < failedCommands) continue;
         const rows = activity.rows(range);
         const isTried = areAttempts(rows, facts);
-        const isOngoing = isNew && isStillGoing(rows, false, context);
+        const isLast = range.to === activity.count;
+        const isOngoing = isNew && isStillGoing(rows, false, context, isLast);
         // Refused attempts to take, change or delete something are serious even without `manyFailures`.
         const isFew = !isOngoing && !isTried && measured < manyFailures;
         const lowered = [!isNew && 'repeat', isFew && 'few'] as const;

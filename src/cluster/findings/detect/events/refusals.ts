@@ -106,11 +106,15 @@ export function* findRefusalSeries(
         ? [refusal]
         : [];
     });
-    const resting = findRestStart(refusals, logins.get(user)?.lastUsecs, context);
+    const lastReadLogin =
+      logins.get(user)?.times.findLast((time) => !facts.unread.has(time)) ?? -Infinity;
+    const resting = findRestStart(refusals, lastReadLogin, context);
     const seriesOf = (rows: readonly Refusal[]): RefusalSeries => {
       const nextLogin = logins.get(user)?.loginAfter(endUsecsOf(rows));
+      const hasSucceeded = nextLogin !== undefined && nextLogin.timeUsecs <= lastReadLogin;
+      const isLast = rows.at(-1) === refusals.at(-1);
       const isOngoing =
-        endUsecsOf(rows) === resting || isStillGoing(rows, nextLogin !== undefined, context);
+        endUsecsOf(rows) === resting || isStillGoing(rows, hasSucceeded, context, isLast);
       return {
         user,
         rows,
@@ -131,32 +135,42 @@ export function* findRefusalSeries(
  */
 function findRestStart(
   refusals: readonly Refusal[],
-  lastLogin: number | undefined,
+  lastLogin: number,
   context: AuditContext,
 ): number | undefined {
   const { refusalsWithoutLogin, habitOccasions } = context.thresholds;
-  const unresolved = refusals.filter(({ timeUsecs }) => timeUsecs > (lastLogin ?? -Infinity));
-  const recent = splitRuns(unresolved, dayUsecs).at(-1) ?? [];
+  const { unread } = context.facts;
+  const unresolved = refusals.filter(({ timeUsecs }) => timeUsecs > lastLogin);
+  const runs = splitRuns(unresolved, dayUsecs);
+  const recent =
+    runs.findLast((run) => run.some((one) => !unread.has(one.timeUsecs))) ?? runs.at(-1) ?? [];
   const series = context
     .splitOccasions(recent)
     .filter(({ length }) => length >= refusalsWithoutLogin);
-  const isResting =
-    context.horizonUsecs - endUsecsOf(recent) <= longestPause(itemTimesUsecs(recent));
+  const silence = unread.longestReadPart(endUsecsOf(recent), context.horizonUsecs);
+  const isResting = silence <= longestPause(itemTimesUsecs(recent));
   return isResting && series.length > habitOccasions ? endUsecsOf(series.flat()) : undefined;
 }
 
 /**
- * Whether the next failure of a series is not yet overdue at the end of the period.
+ * Whether the next failure of a series is not yet overdue at the end of the period, going by the time that was read.
  * @param hasSucceeded whether a success has followed, which may be that of another client
+ * @param isLast false if another series of the same failure has followed
  */
 export function isStillGoing(
   rows: readonly Timed[],
   hasSucceeded: boolean,
-  { horizonUsecs, thresholds }: AuditContext,
+  { facts: { unread }, horizonUsecs, thresholds }: AuditContext,
+  isLast = true,
 ): boolean {
   const lastPause = lengthOf(rows.slice(-2));
   const due =
     thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));
   const maxWait = hasSucceeded ? due : Math.max(due, thresholds.graceTime);
-  return horizonUsecs - endUsecsOf(rows) <= Math.min(thresholds.occasionPause, maxWait);
+  // Of the series that only a search has found, the last stands for all.
+  const silence =
+    isLast || !unread.has(startUsecsOf(rows))
+      ? unread.longestReadPart(endUsecsOf(rows), horizonUsecs)
+      : horizonUsecs - endUsecsOf(rows);
+  return silence <= Math.min(thresholds.occasionPause, maxWait);
 }

@@ -243,9 +243,11 @@ function findGuesses(
 
 function classifySeries(series: RefusalSeries, context: AuditContext) {
   const { refusalsBeforeLogin: least, refusalsWithoutLogin } = context.thresholds;
-  const { rows } = series;
+  const { rows, isOngoing, nextLogin } = series;
   const isDown = isOutage(series, context) && context.rule('refused-logins') !== undefined;
-  const isResolved = endsInLogin(series, context) && !isDown;
+  // A search that has found a login may have left out the refusals after it.
+  const mayGoOn = isOngoing && context.facts.unread.has(nextLogin?.timeUsecs ?? NaN);
+  const isResolved = endsInLogin(series, context) && !isDown && !mayGoOn;
   const success = findSuccess(series, context);
   const guessCount = success?.refusals.length ?? 0;
   const isLong = rows.length >= refusalsWithoutLogin;
