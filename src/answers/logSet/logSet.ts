@@ -162,7 +162,7 @@ export class LogSet {
     return new SenderLookup(yield* this.senders(), logs);
   }
 
-  /** The replay of every event, for a view that must show any logs. Questions use `record`. */
+  /** The replay of every event, for a view that must show any logs. It may be `isOutOfOrder`, so questions use `record`. */
   *replay(): Steps<ClusterRecord> {
     if (this.replayed !== undefined) return this.replayed;
     const logs = yield* this.recordLogs();
@@ -173,14 +173,27 @@ export class LogSet {
     return (this.replayed = yield* ClusterRecord.buildInSteps(logs, replayed, 'all', listings));
   }
 
+  /** Replays all events again if some came out of order. Later sets continue from the result. */
+  private *replayInOrder(): Steps<ClusterRecord> {
+    const record = yield* this.replay();
+    if (!record.isOutOfOrder) return record;
+    const logs = yield* this.recordLogs();
+    return (this.replayed = yield* ClusterRecord.buildInSteps(
+      logs,
+      undefined,
+      'all',
+      this.ownListings,
+    ));
+  }
+
   /**
-   * The history of the cluster. It leaves out logs without times: see `recordNotes`.
+   * The history of the cluster, whatever the order in which its events arrived. It leaves out logs without times: see `recordNotes`.
    * @throws HumanError with the `refusal`
    */
   *record(): Steps<ClusterRecord> {
     const { refusal } = this;
     if (refusal !== undefined) throw new HumanError(refusal);
-    if (!this.logs.some(isUntimed)) return yield* this.replay();
+    if (!this.logs.some(isUntimed)) return yield* this.replayInOrder();
     const logs = (yield* this.recordLogs()).map((log, number) =>
       isUntimed(this.logs[number]) ? { ...log, table: new EventTable() } : log,
     );

@@ -112,6 +112,15 @@ export class ClusterRecord {
     return new ClusterRecord(logs, yield* replayLogs(logs, scope, before?.replay), listings);
   }
 
+  /**
+   * Whether it has continued with events that precede some that it had read, because one HSM delivered later than
+   * another. Copies are still paired by their times, but the first to arrive counts as the original, and users, keys
+   * and logins change in the order of arrival. Only a new replay then gives the same history as the whole logs.
+   */
+  get isOutOfOrder(): boolean {
+    return this.replay.isOutOfOrder;
+  }
+
   /** Whether a log mixes HSMs that cannot be distinguished. If so, few senders are known. */
   get isMixed(): boolean {
     return this.replay.isMixed;

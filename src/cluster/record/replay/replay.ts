@@ -53,6 +53,8 @@ export class Replay implements EventVisitor {
   gaps: readonly HsmGap[] = [];
   /** Replaced whenever new events change the sender of earlier commands. */
   senderVersion = {};
+  /** See `ClusterRecord.isOutOfOrder`. */
+  isOutOfOrder = false;
   /** With generated names for unnamed HSMs that can be distinguished. */
   logs: readonly RecordLog[] = [];
   /** See `ClusterRecord.continuations`. */
@@ -104,8 +106,12 @@ export class Replay implements EventVisitor {
     }
     const areSeveral = this.hsms.size > 1 || events.some(({ hsm }) => hsm !== events[0]?.hsm);
     if (areSeveral && !(yield* this.clocks.read(events, logs))) return false;
-    this.tables.logins.areSlow = this.clocks.areLoginsSlow;
-    this.tables.copies.clockErrorUsecs = this.clocks.maxError;
+    const { logins, copies } = this.tables;
+    if (this.progress.length > 0 && copies.clockErrorUsecs !== this.clocks.maxError) return false;
+    logins.areSlow = this.clocks.areLoginsSlow;
+    copies.clockErrorUsecs = this.clocks.maxError;
+    this.isOutOfOrder ||= areSeveral && this.precedesReplayed(events);
+    logins.isOutOfOrder = copies.isOutOfOrder = this.isOutOfOrder;
     const lateUsecs = events
       .map((one) => this.firstUsecsOf(one))
       .reduce((least, time) => (time < least ? time : least), this.time);
@@ -207,6 +213,18 @@ export class Replay implements EventVisitor {
 
   private firstUsecsOf({ rows }: BootEvents): number {
     return this.logs[rows.logs.at(0)]?.table.timeUsecs(rows.firsts.at(0)) ?? NaN;
+  }
+
+  /** Whether a new replay might read some of these events before one that this replay has read. */
+  private precedesReplayed(events: readonly BootEvents[]): boolean {
+    let reachedUsecs = -Infinity;
+    for (const { timeUsecs, aheadUsecs } of this.boots.values())
+      if (timeUsecs - aheadUsecs > reachedUsecs) reachedUsecs = timeUsecs - aheadUsecs;
+    return events.some(
+      (one) =>
+        this.firstUsecsOf(one) - this.clocks.aheadOf(bootId(one.hsm, one.rebootCounter)) <=
+        reachedUsecs,
+    );
   }
 
   /** Whether a boot's new events come after those already replayed. */

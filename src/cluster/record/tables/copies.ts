@@ -1,34 +1,14 @@
 import type { ExactNumber } from '../../../log/text/exactNumber';
-import { logOf, noEvent, type EventRef, rowOf, type TimedEvent } from '../recordLog';
+import { logOf, noEvent, type EventRef, rowOf } from '../recordLog';
 import { IntegerList, none, NumberList } from './columns';
-import type { HsmClock } from './loginColumns';
-
-/** A linked list, which is cheaper to allocate than an array. */
-interface HsmChain {
-  readonly hsm: number;
-  readonly others: HsmChain | undefined;
-}
-
-function includes(chain: HsmChain | undefined, hsm: number): boolean {
-  let link = chain;
-  while (link !== undefined && link.hsm !== hsm) link = link.others;
-  return link !== undefined;
-}
-
-/** A command that other HSMs may still record. */
-interface PendingCommand {
-  readonly target: CommandTarget;
-  /** The sender, if known. */
-  readonly by: string | undefined;
-  readonly event: EventRef;
-  /** By the cluster's clock: see `BootConnections.aheadUsecs`. */
-  readonly time: number;
-  /** The HSMs that have recorded it, or no longer can. */
-  hsms: HsmChain;
-  /** The previous action on the same target, and the length of that chain. */
-  readonly before: PendingCommand | undefined;
-  readonly depth: number;
-}
+import {
+  type CommandTarget,
+  type HsmChain,
+  type HsmEvent,
+  includes,
+  type PendingCommand,
+  RecentCommands,
+} from './recentCommands';
 
 /** A key that was copied between HSMs. */
 interface CopiedKey {
@@ -38,17 +18,6 @@ interface CopiedKey {
   untilUsecs: number;
 }
 
-/** An event, and the HSM that recorded it. */
-interface HsmEvent extends TimedEvent {
-  readonly boot: HsmClock;
-}
-
-/** Limits the search through a burst of identical commands. */
-const maxAtOnce = 64;
-
-/** The target of a command, compared by value. */
-type CommandTarget = string | ExactNumber | undefined;
-
 /**
  * How far apart two HSMs may record one command, in either order, in µs. It allows for an error in
  * the estimate of their clocks, which can be as large as a login is slow.
@@ -56,69 +25,6 @@ type CommandTarget = string | ExactNumber | undefined;
 export const copyDelayUsecs = 10_000_000;
 /** A client that is refused may try again on another HSM, so the copy of a failure must be closer. */
 const failureDelayUsecs = 1_000_000;
-/** Above this size, expired commands are evicted. */
-const maxRemembered = 32;
-
-/** The latest commands of one kind. */
-class RecentCommands {
-  /** Usually the only pending action, so the maps stay empty. */
-  private newest: PendingCommand | undefined;
-  private others = new Map<CommandTarget, PendingCommand>();
-  /** The previous generation of `others`. Dropping a whole map is cheaper than deleting its entries. */
-  private older = new Map<CommandTarget, PendingCommand>();
-  private rotatedAt = -Infinity;
-
-  constructor(private readonly maxDelayUsecs: number) {}
-
-  private lastOn(target: CommandTarget): PendingCommand | undefined {
-    const { newest, others } = this;
-    if (newest !== undefined && newest.target === target) return newest;
-    return others.get(target) ?? this.older.get(target);
-  }
-
-  find(target: CommandTarget, event: HsmEvent, by: string | undefined): PendingCommand | undefined {
-    const { boot } = event;
-    const time = event.timeUsecs - boot.aheadUsecs;
-    let pending = this.lastOn(target);
-    for (
-      ;
-      pending !== undefined && time - pending.time <= this.maxDelayUsecs;
-      pending = pending.before
-    ) {
-      const maySame = by === undefined || pending.by === undefined || pending.by === by;
-      if (maySame && !includes(pending.hsms, boot.hsmNumber)) return pending;
-    }
-    return undefined;
-  }
-
-  /** Keeps an HSM's later events from being paired with the commands on a target so far. */
-  exclude(target: CommandTarget, { boot }: HsmEvent): void {
-    for (let pending = this.lastOn(target); pending !== undefined; pending = pending.before) {
-      if (!includes(pending.hsms, boot.hsmNumber))
-        pending.hsms = { hsm: boot.hsmNumber, others: pending.hsms };
-    }
-  }
-
-  add(target: CommandTarget, event: HsmEvent, by: string | undefined): void {
-    const { boot, ref } = event;
-    const time = event.timeUsecs - boot.aheadUsecs;
-    const { newest, others, maxDelayUsecs } = this;
-    const last = this.lastOn(target);
-    const isInTime = last !== undefined && time - last.time <= maxDelayUsecs;
-    const before = isInTime && last.depth < maxAtOnce ? last : undefined;
-    const depth = before === undefined ? 0 : before.depth + 1;
-    if (newest !== undefined && time - newest.time <= maxDelayUsecs)
-      others.set(newest.target, newest);
-    const hsms = { hsm: boot.hsmNumber, others: undefined };
-    this.newest = { target, by, event: ref, time, hsms, before, depth };
-    if (others.size > maxRemembered && time - this.rotatedAt > maxDelayUsecs)
-      [this.older, this.others, this.rotatedAt] = [
-        others,
-        new Map<CommandTarget, PendingCommand>(),
-        time,
-      ];
-  }
-}
 
 /** Pairs the events that several HSMs record for one command. The first is the original, the rest are copies. */
 export class Copies {
@@ -134,6 +40,8 @@ export class Copies {
   private readonly copiedKeys = new Map<ExactNumber, CopiedKey>();
   /** See `HsmClocks.maxError`. */
   clockErrorUsecs = 0;
+  /** See `ClusterRecord.isOutOfOrder`. */
+  isOutOfOrder = false;
 
   add(copy: EventRef, original: EventRef): void {
     (this.indexes[logOf(copy)] ??= new IntegerList()).set(rowOf(copy), this.copies.length);
@@ -164,13 +72,24 @@ export class Copies {
     return this.pairAmong(recent, target, event, by);
   }
 
+  private find(
+    recent: RecentCommands,
+    target: CommandTarget,
+    event: HsmEvent,
+    by?: string,
+  ): PendingCommand | undefined {
+    return this.isOutOfOrder
+      ? recent.findByTime(target, event, by)
+      : recent.find(target, event, by);
+  }
+
   private pairAmong(
     recent: RecentCommands,
     target: CommandTarget,
     event: HsmEvent,
     by: string | undefined,
   ): PendingCommand | undefined {
-    const original = recent.find(target, event, by);
+    const original = this.find(recent, target, event, by);
     if (original === undefined) {
       recent.add(target, event, by);
       return undefined;
@@ -186,7 +105,8 @@ export class Copies {
    * @param deletions the opcodes that delete keys
    */
   addCreation(handle: ExactNumber, event: HsmEvent, deletions: Iterable<string>): void {
-    for (const opcode of deletions) this.commands.get(opcode)?.exclude(handle, event);
+    const untilUsecs = this.isOutOfOrder ? event.timeUsecs - event.boot.aheadUsecs : Infinity;
+    for (const opcode of deletions) this.commands.get(opcode)?.exclude(handle, event, untilUsecs);
     this.copiedKeys.delete(handle);
   }
 
@@ -214,7 +134,7 @@ export class Copies {
 
   /** Records that a key was extracted. Its insertion may seem earlier, if that HSM's clock is behind. */
   addExtraction(handle: ExactNumber, event: HsmEvent): void {
-    const insertion = this.insertions.find(handle, event, undefined);
+    const insertion = this.find(this.insertions, handle, event);
     if (insertion !== undefined) {
       insertion.hsms = { hsm: event.boot.hsmNumber, others: insertion.hsms };
       this.add(insertion.event, event.ref);
@@ -225,7 +145,7 @@ export class Copies {
 
   /** Records that a key was inserted, as a copy of its extraction from another HSM. */
   addInsertion(handle: ExactNumber, event: HsmEvent): void {
-    const isExtracted = this.extractions.find(handle, event, undefined) !== undefined;
+    const isExtracted = this.find(this.extractions, handle, event) !== undefined;
     this.pairAmong(isExtracted ? this.extractions : this.insertions, handle, event, undefined);
     this.addHolder(handle, event);
   }

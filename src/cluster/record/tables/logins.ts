@@ -24,6 +24,8 @@ export class LoginTracker {
   foundLate = 0;
   /** See `HsmClocks.areLoginsSlow`. */
   areSlow = false;
+  /** See `ClusterRecord.isOutOfOrder`. */
+  isOutOfOrder = false;
   private readonly connections: Connection[] = [];
   private readonly twins = new TwinLogins(this.hsmLogins, this.connections);
   /** Whether a logout, or a close, has ever been recorded by two HSMs. As a rule only one records it. */
@@ -85,19 +87,21 @@ export class LoginTracker {
     if (!all.isOpen(login)) this.hsmLogins.to.set(hsmLogin, boot.sequence);
     if (original !== none) {
       const before = this.before.at(original);
-      const isRecent = all.clusterKnown.at(before) >= now - this.delayUsecs;
+      const isRecent = this.ageOf(before, now) <= this.delayUsecs;
       if (isRecent && !this.isRecordedOn(before, boot.hsmNumber)) this.twins.add(before, original);
       return all.event.at(original);
     }
     this.before.set(login, latest);
     this.latest.set(account, login);
-    if (
-      all.hsms.length > 1 &&
-      all.isOpen(latest) &&
-      now - all.clusterKnown.at(latest) <= twinDelayUsecs
-    )
+    if (all.hsms.length > 1 && all.isOpen(latest) && this.ageOf(latest, now) <= twinDelayUsecs)
       this.twins.add(latest, login);
     return undefined;
+  }
+
+  /** How long before a time a login began, or after it, if that may be the order of arrival. By the cluster's clock, µs. */
+  private ageOf(login: number, now: number): number {
+    const age = now - this.all.clusterKnown.at(login);
+    return this.isOutOfOrder ? Math.abs(age) : age;
   }
 
   /**
@@ -107,6 +111,7 @@ export class LoginTracker {
    */
   private findOriginal(latest: number, hsm: number, now: number): number {
     if (this.all.hsms.length === 1) return none;
+    if (this.isOutOfOrder) return this.findOriginalByTime(latest, hsm, now);
     let login = latest;
     for (let left = maxAtOnce; left > 0 && login !== none; left--) {
       if (this.all.clusterKnown.at(login) < now - this.delayUsecs) break;
@@ -114,6 +119,22 @@ export class LoginTracker {
       login = this.before.at(login);
     }
     return none;
+  }
+
+  /** Like `findOriginal`, if the list is not in time order. Without an earlier login, it takes the nearest later one. */
+  private findOriginalByTime(latest: number, hsm: number, now: number): number {
+    const { delayUsecs } = this;
+    let found = none;
+    let least = Infinity;
+    for (let login = latest; login !== none; login = this.before.at(login)) {
+      const age = now - this.all.clusterKnown.at(login);
+      if (!(age <= delayUsecs + maxLateUsecs)) break;
+      const rank = age >= 0 ? age : delayUsecs - age;
+      if (Math.abs(age) > delayUsecs || rank >= least || this.isRecordedOn(login, hsm)) continue;
+      found = login;
+      least = rank;
+    }
+    return found;
   }
 
   /**
