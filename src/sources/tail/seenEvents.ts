@@ -1,9 +1,12 @@
-import { hourMs } from '../../log/time/units';
+import { hourMs, minuteMs } from '../../log/time/units';
 import { eventKey } from '../model/knownEvents';
 import type { StoredEvent } from '../model/logGroup';
 
 /** How far back to look for late events, in ms. */
 export const maxDelayMs = hourMs;
+/** How far back each kind of look for late events goes, in ms. */
+const lookBackMs = { minute: minuteMs, hour: maxDelayMs } as const;
+export type LookBack = keyof typeof lookBackMs;
 /** Events to remember. A stream with more per hour gets a shorter look-back. */
 const maxKnown = 50_000;
 /** Events to remember regardless of age, to deduplicate very late live events. */
@@ -25,6 +28,8 @@ interface Known {
 export class SeenEvents {
   /** Pages have been read up to this time (Unix ms). Only late events can be missing before it. */
   private confirmed: number;
+  /** The read position at the previous look of each kind (Unix ms). Events may have arrived late ever since. */
+  private readonly lookedAtMs = { minute: Infinity, hour: Infinity };
   private readonly known = new Map<string, Known>();
   /** Occurrences of each event in the current read. */
   private occurrences = new Map<string, number>();
@@ -45,9 +50,19 @@ export class SeenEvents {
     return this.confirmed;
   }
 
-  /** Where to resume (Unix ms) to find events up to `back` ms late. */
-  horizonMs(back: number): number {
-    return Math.max(this.sinceMs, this.confirmed - back);
+  /** Where to resume (Unix ms) to find the events that were up to a minute or an hour late when they arrived. */
+  horizonMs(lookBack: LookBack): number {
+    const position = Math.min(this.confirmed, this.lookedAtMs[lookBack]);
+    return Math.max(this.sinceMs, position - lookBackMs[lookBack]);
+  }
+
+  /**
+   * Call after a complete look for late events.
+   * @param begunMs when it began, by the service's clock
+   */
+  markLookedBack(lookBack: LookBack, begunMs: number): void {
+    this.lookedAtMs.minute = Math.min(this.confirmed, begunMs);
+    if (lookBack === 'hour') this.lookedAtMs.hour = this.lookedAtMs.minute;
   }
 
   /** Moves the start time (Unix ms). Valid only before the first page. Live events stay known. */
@@ -117,9 +132,10 @@ export class SeenEvents {
     const isFull = this.known.size > maxKnown * 1.2;
     if (!isFull && this.confirmed - this.sweptAt < sweepEveryMs) return;
     this.sweptAt = this.confirmed;
+    const oldestMs = Math.min(this.confirmed, this.lookedAtMs.hour) - maxDelayMs;
     for (const [key, { timestamp }] of this.known) {
       if (this.known.size <= minKnown) return;
-      const isOld = timestamp < this.confirmed - maxDelayMs;
+      const isOld = timestamp < oldestMs;
       const isTooMuch = timestamp < this.confirmed && this.known.size > maxKnown;
       if (!isOld && !isTooMuch) continue;
       this.known.delete(key);

@@ -104,7 +104,7 @@ class Tail {
     while (!signal.aborted) {
       try {
         if (this.streams.hasEnded()) {
-          yield* this.read({ lookBack: true, isThorough: true });
+          yield* this.read({ lookBack: 'hour', isThorough: true });
           // The first response may show that the service's clock is behind.
           if (this.streams.hasEnded() && this.streams.unconfirmed.length === 0) return;
         } else if (this.whyNotLive === undefined) yield* this.runSession();
@@ -194,7 +194,7 @@ class Tail {
     // page.
     for (const which of ['all', 'unconfirmed'] as const) {
       const isFirst = which === 'all';
-      yield* this.read({ which, lookBack: true, isFirst, isThorough: isFirst, session });
+      yield* this.read({ which, lookBack: 'minute', isFirst, isThorough: isFirst, session });
     }
     let confirmedAt = clock.nowMs();
     for (let next = await session.next(); next !== undefined; next = await session.next()) {
@@ -203,7 +203,7 @@ class Tail {
       if (clock.nowMs() - confirmedAt < confirmEveryMs) continue;
       const which = this.wasSampled ? 'all' : 'unconfirmed';
       this.wasSampled = false;
-      yield* this.read({ which, lookBack: true, session });
+      yield* this.read({ which, lookBack: 'minute', session });
       confirmedAt = clock.nowMs();
       this.reportCurrent();
       if (this.state.isSampled && !next.isSampled) this.updateState({ isSampled: false });
@@ -278,7 +278,7 @@ class Tail {
   private async *read(options: TailReadOptions = {}): AsyncGenerator<readonly TailedEvent[]> {
     const { which = 'all', isThorough = false, session, ...how } = options;
     const { source, signal } = this.options;
-    const due = which === 'all' ? await this.streams.findDue(isThorough) : this.streams.unconfirmed;
+    const due = which === 'all' ? await this.streams.findDue(isThorough) : this.streams.unsettled;
     const toMs = this.streams.endMs;
     this.reportUnasked();
     const isBacklog = this.backlog !== undefined;

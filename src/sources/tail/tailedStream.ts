@@ -6,24 +6,24 @@ import type { StreamEvent } from '../fetch/streamMerge';
 import type { EventPage, LogSource, StreamReadOptions } from '../model/logSource';
 import type { StoredEvent, StreamName } from '../model/logGroup';
 import { endOfTimeMs } from '../model/timeRange';
-import { maxDelayMs, SeenEvents } from './seenEvents';
+import { type LookBack, maxDelayMs, SeenEvents } from './seenEvents';
 
 export interface TailedEvent extends StreamEvent {
   /** Whether the event arrived after its time had already been read. */
   readonly isLate: boolean;
 }
 
-/**
- * How often to look for late events, in ms. Covers the last minute, or the last hour if that fits
- * in one page.
- */
+/** How often the last minute is read again for late events, in ms. */
 const lookBackEveryMs = 20_000;
+/** The last hour waits that long for each page that it took, or else for so many events, up to `maxHourWaitMs`. */
+const eventsPerWait = 100;
+const maxHourWaitMs = 5 * minuteMs;
 /** The delay that counts as late, in ms. CloudWatch normally takes a few seconds. */
 const lateAfterMs = 60_000;
 
 export interface TailPassOptions {
-  /** Forces a check of the last minute for late events. */
-  readonly lookBack?: boolean;
+  /** Looks at least this far back for late events, even if that is not due. */
+  readonly lookBack?: LookBack;
   /** Ignores live events ahead of the read position, as the pages will include them. */
   readonly isFirst?: boolean;
   /** Reads up to the present even if that blocks other streams. */
@@ -37,10 +37,6 @@ type PagesOf = (
   range: MsRange,
 ) => AsyncIterable<EventPage> | Iterable<EventPage>;
 
-/** How far before its read position a pass begins, in order to find late events. */
-type LookBack = 'none' | 'minute' | 'hour';
-const lookBackMs = { minute: minuteMs, hour: maxDelayMs } as const;
-
 /** One read of a stream, from its read position towards the present. */
 interface Pass {
   /**
@@ -50,8 +46,10 @@ interface Pass {
    */
   state: 'unfinished' | 'caughtUp' | 'startMoved';
   pageCount: number;
+  eventCount: number;
   readonly begunMs: number;
-  readonly lookBack: LookBack;
+  /** How far before the read position it begins, in order to find late events. */
+  readonly lookBack: LookBack | undefined;
   readonly range: MsRange;
 }
 
@@ -64,6 +62,8 @@ export class TailedStream {
   private position: 'behindSession' | 'current' = 'current';
   /** When each check for late events is next due. */
   private readonly lookBackDueMs: { minute: number; hour: number };
+  /** Whether it has been read since the last hour was. */
+  private owesHour = false;
   /** Everything ingested before this time has been emitted (service clock, Unix ms). */
   private readUntil = -Infinity;
   /**
@@ -85,6 +85,17 @@ export class TailedStream {
     this.seen = new SeenEvents(beginMs());
     const soon = clock.nowMs() + lookBackEveryMs;
     this.lookBackDueMs = { minute: soon, hour: soon };
+  }
+
+  /** Whether its last hour should be read even if nothing new has been heard of it. */
+  get isHourDue(): boolean {
+    return this.owesHour && this.clock.nowMs() >= this.lookBackDueMs.hour;
+  }
+
+  /** Asks for one more read, which covers the last hour. */
+  requestLastLook(): void {
+    this.isUnconfirmed = true;
+    this.lookBackDueMs.hour = -Infinity;
   }
 
   /**
@@ -117,6 +128,7 @@ export class TailedStream {
         }
         const { clockAhead = 0 } = source;
         pass.pageCount++;
+        pass.eventCount += events.length;
         this.lastMs = Math.max(this.lastMs, events.at(-1)?.timestamp ?? 0);
         const fresh = sortStoredEvents(seen.takeNew(events, clock.nowMs() + clockAhead));
         const hasBacklog = options.isBacklog === true && this.lastMs < pass.begunMs + clockAhead;
@@ -147,33 +159,37 @@ export class TailedStream {
         : [{ events: eventsInRange(preloaded, range.from, range.to), next: undefined }];
   }
 
-  private beginPass({ lookBack: isForced = false, toMs = endOfTimeMs }: TailPassOptions): Pass {
+  private beginPass({ lookBack: forced, toMs = endOfTimeMs }: TailPassOptions): Pass {
     const { seen } = this;
     const begunMs = this.clock.nowMs();
-    const lookBack = this.chooseLookBack(begunMs, isForced);
-    const from = lookBack === 'none' ? seen.resumeAtMs : seen.horizonMs(lookBackMs[lookBack]);
+    const lookBack = this.chooseLookBack(begunMs, forced);
+    const from = lookBack === undefined ? seen.resumeAtMs : seen.horizonMs(lookBack);
     seen.beginReading();
     this.isUnconfirmed = false;
-    return { state: 'unfinished', begunMs, lookBack, range: { from, to: toMs }, pageCount: 0 };
+    const range = { from, to: toMs };
+    return { state: 'unfinished', begunMs, lookBack, range, pageCount: 0, eventCount: 0 };
   }
 
-  private chooseLookBack(nowMs: number, isForced: boolean): LookBack {
+  private chooseLookBack(nowMs: number, forced: LookBack | undefined): LookBack | undefined {
     // A session does not send late events that were ingested before it started.
     if (this.position === 'behindSession' || nowMs >= this.lookBackDueMs.hour) return 'hour';
-    return isForced || nowMs >= this.lookBackDueMs.minute ? 'minute' : 'none';
+    return forced ?? (nowMs >= this.lookBackDueMs.minute ? 'minute' : undefined);
   }
 
-  private endPass({ state, begunMs, lookBack, pageCount }: Pass, clockAheadMs = 0): void {
+  private endPass(pass: Pass, clockAheadMs = 0): void {
+    const { state, begunMs, lookBack } = pass;
     if (state !== 'startMoved') this.position = 'current';
     if (state !== 'caughtUp') {
       this.isUnconfirmed = true;
       return;
     }
+    // The first pass has read everything, so nothing that came before it is late.
+    const covered = this.readUntil === -Infinity ? 'hour' : lookBack;
     this.readUntil = begunMs + clockAheadMs;
-    // The more pages a full look-back takes, the less often it runs.
-    if (lookBack === 'hour')
-      this.lookBackDueMs.hour = begunMs + lookBackEveryMs * Math.max(1, pageCount);
-    if (lookBack !== 'none') this.lookBackDueMs.minute = begunMs + lookBackEveryMs;
+    if (covered !== undefined) this.seen.markLookedBack(covered, this.readUntil);
+    this.owesHour = covered !== 'hour';
+    if (lookBack === 'hour') this.lookBackDueMs.hour = begunMs + hourWaitMs(pass);
+    if (lookBack !== undefined) this.lookBackDueMs.minute = begunMs + lookBackEveryMs;
   }
 
   /** Records the events that predate the tail. Any found in that period afterwards are late. */
@@ -220,4 +236,10 @@ export class TailedStream {
   private toTailedEvent(event: StoredEvent, known: number): TailedEvent {
     return { stream: this.stream, event, isLate: event.timestamp < known - lateAfterMs };
   }
+}
+
+/** The more a look at the last hour has fetched, the longer the next one waits. */
+function hourWaitMs({ pageCount, eventCount }: Pass): number {
+  const forEvents = Math.min((lookBackEveryMs * eventCount) / eventsPerWait, maxHourWaitMs);
+  return Math.max(forEvents, lookBackEveryMs * Math.max(1, pageCount));
 }

@@ -71,6 +71,11 @@ export class TailedStreams {
     return [...this.streams.values()].filter(({ isUnconfirmed }) => isUnconfirmed);
   }
 
+  /** The `unconfirmed` streams, and those that have gone quiet before their last hour was read again. */
+  get unsettled(): readonly TailedStream[] {
+    return [...this.streams.values()].filter((one) => one.isUnconfirmed || one.isHourDue);
+  }
+
   get endMs(): number {
     return this.scope.untilMs?.(this.toServiceTime(this.startedAtMs)) ?? endOfTimeMs;
   }
@@ -164,7 +169,10 @@ export class TailedStreams {
       ({ name, lastEventTime = 0 }) =>
         Math.max(lastEventTime, this.getOrCreate(name).lastMs) >= recent,
     );
-    this.active = [...active.slice(0, fewStreams), ...awake].map(({ name }) => name).sort();
+    const names = [...active.slice(0, fewStreams), ...awake].map(({ name }) => name).sort();
+    for (const name of this.active)
+      if (!names.includes(name)) this.streams.get(name)?.requestLastLook();
+    this.active = names;
     this.idleNote = unasked;
     this.next.check = now + (unknown.length > fewStreams ? listEveryMs : checkEveryMs);
   }

@@ -1,0 +1,150 @@
+import assert from 'node:assert/strict';
+import { hourMs, minuteMs } from '../../../../src/log/time/units';
+import { tailEvents, type TailOptions } from '../../../../src/sources/tail/tail';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
+import { VirtualClock } from '../../../fixtures/virtualClock';
+import { MemorySource } from '../fetch/memorySource';
+import { event, nowMs } from './busyStream';
+import { cluster, LiveSource } from './liveSource';
+
+describe('a tail that looks back for late events', () => {
+  let clock: VirtualClock;
+  let source: LiveSource;
+  /** When the last hour of `hsm-a` was requested, in seconds since the start. */
+  let hourLooks: number[];
+  beforeEach(() => {
+    clock = new VirtualClock(nowMs);
+    source = new LiveSource(clock);
+    hourLooks = [];
+    const read = source.read.bind(source);
+    source.read = (stream, options) => {
+      const isHour = options.direction === 'newer' && options.range!.from < nowMs - 30 * minuteMs;
+      if (isHour && stream.name === 'hsm-a') hourLooks.push((clock.nowMs() - nowMs) / 1000);
+      return read(stream, options);
+    };
+  });
+
+  /** Fills the hour before the start. */
+  function fill(count: number, pageSize = 10_000): void {
+    const events = Array.from({ length: count }, (_, at) =>
+      event(nowMs - 1 - (at * 59 * minuteMs) / count, `old ${at}`),
+    );
+    source.streamsByName.set('hsm-a', new MemorySource(events, pageSize));
+  }
+
+  function addAfter(delayMs: number, create: () => StoredEvent, name = 'hsm-a'): void {
+    void clock.sleep(delayMs).then(() => source.add(name, create()));
+  }
+
+  /** Polls for a while. Returns each event with the time at which it came, in ms since the start. */
+  async function runTail(
+    durationMs: number,
+    options: Partial<TailOptions> = {},
+  ): Promise<[string, number][]> {
+    const stopping = new AbortController();
+    const watch = clock.sleep(durationMs).then(() => stopping.abort());
+    const received: [string, number][] = [];
+    for await (const events of tailEvents({
+      source,
+      cluster,
+      clock,
+      signal: stopping.signal,
+      streams: ['hsm-a'],
+      sinceMs: () => nowMs,
+      whyNotLive: () => 'Not asked for.',
+      interval: () => 10_000,
+      ...options,
+    })) {
+      for (const { event: one } of events) received.push([one.message, clock.nowMs() - nowMs]);
+    }
+    await watch;
+    return received;
+  }
+
+  const textsOf = (received: readonly [string, number][]): string[] =>
+    received.map(([text]) => text);
+
+  for (const [count, pageSize, waitSeconds] of [
+    [50, 10_000, 20 * 2],
+    [600, 10_000, 120],
+    [1800, 10_000, 300],
+    [1800, 100, 20 * 19],
+  ] as const) {
+    it(`waits ${waitSeconds} s to read an hour of ${count} events again, in pages of ${pageSize}`, async () => {
+      fill(count, pageSize);
+      await runTail(25_000 + waitSeconds * 1000);
+      // The last page is empty.
+      assert.deepEqual(hourLooks, [20, 20 + waitSeconds]);
+    });
+  }
+
+  it('finds an event that is under a minute late within 20 s, whenever it arrives', async () => {
+    fill(1800);
+    for (let at = 1000; at < 150_000; at += 1000)
+      addAfter(at, () => event(clock.nowMs(), `new ${at}`));
+    addAfter(81_500, () => event(clock.nowMs() - 59_000, 'late'));
+    const received = await runTail(150_000);
+    assert.deepEqual(
+      received.filter(([text]) => text === 'late'),
+      [['late', 100_000]],
+    );
+  });
+
+  it('finds an event that is older than an hour by the next look, and repeats no other @slow', async () => {
+    fill(3000);
+    const times = Array.from({ length: 64 }, (_, at) => 5000 + at * 10_000);
+    for (const at of times) addAfter(at, () => event(clock.nowMs(), `new ${at}`));
+    addAfter(321_000, () => event(clock.nowMs() - hourMs + 1000, 'late'));
+    const texts = textsOf(await runTail(660_000));
+    assert.deepEqual(texts.sort(), ['late', ...times.map((at) => `new ${at}`)].sort());
+  });
+
+  it('reads the last hour once more at its end time', async () => {
+    fill(1800);
+    addAfter(50_000, () => event(nowMs - 50 * minuteMs, 'late'));
+    assert.deepEqual(textsOf(await runTail(100_000, { untilMs: () => nowMs + minuteMs })), [
+      'late',
+    ]);
+  });
+
+  it('does not read it again when it is stopped', async () => {
+    fill(1800);
+    await runTail(100_000);
+    assert.deepEqual(hourLooks, [20]);
+  });
+
+  it('reads the last hour once more before it drops a stream that has gone quiet', async () => {
+    const lastMs = nowMs - hourMs + 65_000;
+    const burst = Array.from({ length: 1800 }, (_, at) => event(lastMs - at, `old ${at}`));
+    source.streamsByName.set('hsm-a', new MemorySource(burst, 10_000));
+    const others = ['hsm-b', 'hsm-c', 'hsm-d', 'hsm-e'];
+    for (const name of others) source.add(name);
+    const items = [...source.streamsByName.keys()].map((name) => ({
+      cluster,
+      name,
+      kind: 'hsm' as const,
+      arn: undefined,
+      lastEventTime: name === 'hsm-a' ? lastMs : nowMs,
+    }));
+    // oxlint-disable-next-line typescript/require-await -- the contract is asynchronous
+    source.streams = async function* () {
+      yield { items, hasMore: false };
+    };
+    addAfter(55_000, () => event(lastMs - 5000, 'late'));
+    const texts = textsOf(await runTail(100_000, { streams: undefined }));
+    assert.deepEqual(texts, ['late']);
+  });
+
+  it('finds a late event that a session left out, although the stream has gone quiet', async () => {
+    fill(1800);
+    source.sessions = [
+      (second) => {
+        if (second !== 5) return { sent: [] };
+        source.add('hsm-a', event(nowMs - 50 * minuteMs, 'late'));
+        return { sent: [], sampled: true };
+      },
+    ];
+    const texts = textsOf(await runTail(6 * minuteMs, { whyNotLive: () => undefined }));
+    assert.deepEqual(texts, ['late']);
+  });
+});
