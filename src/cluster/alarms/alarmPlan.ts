@@ -131,6 +131,15 @@ export function fitDescription(sentence: string): string {
   return text.slice(0, read);
 }
 
+/** Source: Amazon CloudWatch User Guide, "Alarming on logs". */
+export function describeQueryRole(): string {
+  return l10n.t(
+    'a role that trusts {0} and allows {1} on the log group',
+    'logs.amazonaws.com',
+    'logs:StartQuery, logs:StopQuery, logs:GetQueryResults and logs:DescribeLogGroups',
+  );
+}
+
 /** ScheduledQueryConfiguration for the AWS CLI and CloudFormation, without the role. */
 export function buildScheduledQuery({ logGroup }: AlarmPlan, { watched }: LogAlarm) {
   return {

@@ -3,6 +3,7 @@ import { shellQuote } from '../../log/text/printable';
 import {
   formatComment,
   fitDescription,
+  describeQueryRole,
   dimensionList,
   formatAlarmHeader,
   isLogAlarm,
@@ -44,7 +45,7 @@ export function writeAwsCliScript(plan: AlarmPlan): string {
     ]),
   );
   const alarms = plan.alarms.map((alarm) => formatAlarm(plan, alarm));
-  const role = plan.alarms.some(isLogAlarm) ? roleLine : '';
+  const role = plan.alarms.some(isLogAlarm) ? formatRoleCheck() : '';
   const head = `#!/usr/bin/env bash\n${comments.join('')}set -euo pipefail
 ${role}actions=()
 if [ -n "\${ALARM_TOPIC:-}" ]; then actions=(--alarm-actions "$ALARM_TOPIC"); fi`;
@@ -53,8 +54,9 @@ if [ -n "\${ALARM_TOPIC:-}" ]; then actions=(--alarm-actions "$ALARM_TOPIC"); fi
 
 const actionArgs = ' \\\n  ${actions[@]+"${actions[@]}"}';
 
-const roleLine =
-  ': "${QUERY_ROLE:?Set QUERY_ROLE to the ARN of the role that CloudWatch runs the query with}"\n';
+function formatRoleCheck(): string {
+  return `: "\${QUERY_ROLE:?Set QUERY_ROLE to the ARN of ${describeQueryRole()}}"\n`;
+}
 
 function formatAlarm(plan: AlarmPlan, alarm: Alarm): string {
   const points = String(alarm.points);

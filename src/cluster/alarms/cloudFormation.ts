@@ -3,6 +3,7 @@ import { shellQuote } from '../../log/text/printable';
 import {
   resourceName,
   fitDescription,
+  describeQueryRole,
   dimensionList,
   formatAlarmHeader,
   buildAlarmQueries,
@@ -97,7 +98,7 @@ function buildTemplate(plan: AlarmPlan): Readonly<Record<string, YamlValue>> {
       ...(plan.alarms.some(isLogAlarm) && {
         QueryRole: {
           Type: 'String',
-          Description: l10n.t('The ARN of the role that CloudWatch runs the query with.'),
+          Description: l10n.t('The ARN of {0}.', describeQueryRole()),
         },
       }),
     },

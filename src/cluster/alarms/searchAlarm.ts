@@ -19,7 +19,12 @@ import {
 import { formatTerm } from '../../log/search/searchTerms';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
-import { alarmPeriodSeconds, type AlarmTarget, type AlarmPlan } from './alarmPlan';
+import {
+  alarmPeriodSeconds,
+  describeQueryRole,
+  type AlarmTarget,
+  type AlarmPlan,
+} from './alarmPlan';
 import { isContradictory } from './contradictions';
 
 export interface WatchedSearch {
@@ -139,9 +144,10 @@ function planLogAlarm(watched: WatchedSearch, search: Search): AlarmPlan | strin
     notes: [
       ...listQueryLimits(search),
       l10n.t(
-        'A filter pattern cannot express this search exactly, so the alarm runs a Logs Insights query every {0} minutes. It needs a role that CloudWatch may assume and that may query the log group.',
+        'A filter pattern cannot express this search exactly, so the alarm runs a Logs Insights query every {0} minutes.',
         alarmPeriodSeconds / 60,
       ),
+      l10n.t('It needs {0}.', describeQueryRole()),
       l10n.t(
         'AWS charges for each alarm, and for what its queries scan. A search for quoted text alone becomes a metric filter, which scans nothing.',
       ),

@@ -3,16 +3,21 @@ import { shellQuote } from '../../log/text/printable';
 import { writeTemplateBody } from './cloudFormation';
 import {
   resourceName,
+  describeQueryRole,
   fitDescription,
   formatAlarmHeader,
   alarmPeriodSeconds,
   isLogAlarm,
   metricAlarmsOf,
+  type LogAlarm,
   type MetricAlarm,
   type AlarmPlan,
   type WatchedMetric,
   formatComment,
 } from './alarmPlan';
+
+/** Source: CloudFormation quotas. */
+const maxStackNameLength = 128;
 
 /** A plan as Terraform resources of the AWS provider. */
 export function writeTerraform(plan: AlarmPlan): string {
@@ -23,7 +28,12 @@ export function writeTerraform(plan: AlarmPlan): string {
   ];
   // Settings in the provider block take precedence.
   const apply = settings.length === 0 ? [] : [[...settings, 'terraform apply'].join(' ')];
-  const comments = [...formatAlarmHeader(plan), ...apply].map(formatComment).join('');
+  const variablesNote = l10n.t(
+    'A variable may be declared only once in a folder. If another file there declares it, delete it from this one.',
+  );
+  const comments = [...formatAlarmHeader(plan), variablesNote, ...apply]
+    .map(formatComment)
+    .join('');
   const filters = plan.filters.map(
     (filter) => `resource "aws_cloudwatch_log_metric_filter" "${toSnakeCase(filter.id)}" {
   name           = ${quote(resourceName(plan, filter))}
@@ -62,20 +72,26 @@ ${watchedLines(alarm)}}
   return [comments, variable, ...filters, ...alarms, ...formatLogAlarms(plan)].join('\n');
 }
 
-/** The AWS provider has no resource for log alarms, so wrap them in a CloudFormation stack. */
+/** The AWS provider has no resource for log alarms, so wrap each in a CloudFormation stack. */
 function formatLogAlarms(plan: AlarmPlan): readonly string[] {
   const alarms = plan.alarms.filter(isLogAlarm);
   if (alarms.length === 0) return [];
-  const body = writeTemplateBody({ ...plan, filters: [], alarms });
-  const lines = escapeTemplates(body.trimEnd()).replace(/^/gm, '    ');
-  return [
-    `variable "query_role" {
+  const variable = `variable "query_role" {
   type        = string
-  description = ${quote(l10n.t('The ARN of the role that CloudWatch runs the query with.'))}
+  description = ${quote(l10n.t('The ARN of {0}.', describeQueryRole()))}
 }
-`,
-    `resource "aws_cloudformation_stack" "log_alarms" {
-  name = ${quote(`${plan.prefix}-log-alarms`)}
+`;
+  return [variable, ...alarms.map((alarm) => formatStack(plan, alarm))];
+}
+
+function formatStack(plan: AlarmPlan, alarm: LogAlarm): string {
+  const body = writeTemplateBody({ ...plan, filters: [], alarms: [alarm] });
+  const lines = escapeTemplates(body.trimEnd()).replace(/^/gm, '    ');
+  // The name of a centralised log group may be longer than a stack's, and have other characters.
+  const prefix = plan.prefix.replace(/[^A-Za-z\d]/g, '-');
+  const name = `${prefix.slice(0, maxStackNameLength - alarm.id.length - 1)}-${alarm.id}`;
+  return `resource "aws_cloudformation_stack" "${toSnakeCase(alarm.id)}" {
+  name = ${quote(name)}
 
   parameters = {
     AlarmTopic = try(var.alarm_actions[0], "")
@@ -86,8 +102,7 @@ function formatLogAlarms(plan: AlarmPlan): readonly string[] {
 ${lines}
   TEMPLATE
 }
-`,
-  ];
+`;
 }
 
 /** Starts with a blank line, so that `terraform fmt` has nothing to realign. */

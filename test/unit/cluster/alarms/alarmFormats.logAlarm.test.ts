@@ -10,7 +10,7 @@ import { skipOnWindows } from '../../../host/skips';
 
 const role = 'arn:aws:iam::123456789012:role/queries';
 
-function planOf(query: string): AlarmPlan {
+function planOf(query: string, id = 'Search'): AlarmPlan {
   return {
     title: 'An alarm',
     notes: [],
@@ -20,7 +20,7 @@ function planOf(query: string): AlarmPlan {
     filters: [],
     alarms: [
       {
-        id: 'Search',
+        id,
         watched: { query },
         comparison: 'GreaterThanOrEqualToThreshold',
         threshold: 1,
@@ -90,10 +90,40 @@ describe('an alarm on a query', () => {
 
   it('is written for Terraform as a CloudFormation stack, with template sequences escaped', () => {
     const text = writeTerraform(planOf('${var.x} %{ if }'));
-    assert.match(text, /resource "aws_cloudformation_stack" "log_alarms"/);
+    assert.match(text, /resource "aws_cloudformation_stack" "search"/);
     const [, body = ''] = /<<-TEMPLATE\n(.*?)\n {2}TEMPLATE\n/s.exec(text) ?? [];
     const { Resources } = load(body) as Template;
     const { QueryString } = Resources.SearchAlarm!.Properties.ScheduledQueryConfiguration;
     assert.equal(QueryString, '$${var.x} %%{ if }');
+  });
+
+  const stackOf = (plan: AlarmPlan) =>
+    /"aws_cloudformation_stack" "(.*)" \{\n {2}name = "(.*)"/.exec(writeTerraform(plan))?.slice(1);
+
+  it('has a Terraform address and a stack of its own', () => {
+    assert.deepEqual(
+      ['SearchIsFailed1a', 'SearchUserBob2b'].map((id) => stackOf(planOf('x', id))),
+      [
+        ['search_is_failed1a', 'cloudhsm-a-SearchIsFailed1a'],
+        ['search_user_bob2b', 'cloudhsm-a-SearchUserBob2b'],
+      ],
+    );
+    assert.match(
+      writeTerraform(planOf('x')),
+      /^# A variable may be declared only once in a folder/m,
+    );
+  });
+
+  it('keeps its id in a valid stack name, whatever the log group is called', () => {
+    const prefix = `cloudhsm-${'all_logs.'.repeat(20)}`;
+    assert.match(stackOf({ ...planOf('x'), prefix })?.[1] ?? '', /^[a-z][a-z-]{120}-Search$/);
+  });
+
+  it('names the principal and the permissions of its role in every format', () => {
+    for (const write of [writeCloudFormation, writeTerraform, writeAwsCliScript])
+      assert.match(
+        write(planOf('x')),
+        /trusts logs\.amazonaws\.com and allows logs:StartQuery, logs:StopQuery, logs:GetQueryResults and logs:DescribeLogGroups/,
+      );
   });
 });

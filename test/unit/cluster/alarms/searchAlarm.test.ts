@@ -203,7 +203,10 @@ describe('the events that the alarm for a search counts', () => {
 describe('the alarm for a search', () => {
   it('has notes on its cost and its limitations', () => {
     const notes = (search: string): string => planOf(search).notes.join(' ');
-    assert.match(notes('user:bob'), /only events that name the user.* every 5 minutes.* charges/);
+    assert.match(
+      notes('user:bob'),
+      /only events that name the user.* every 5 minutes.* logs\.amazonaws\.com.* charges/,
+    );
     assert.doesNotMatch(notes('user:bob opcode:login'), /name the user/);
     assert.match(notes('what:login'), /opcodes that are known in the category today/);
     assert.doesNotMatch(notes('"bob"'), /query/);
