@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../log/event/category';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { allTimes } from '../../log/search/searchTimes';
-import { usesField } from '../../log/search/search';
+import { searchesForUser } from '../../log/search/search';
 import {
   maxFilterPatternLength,
   buildFilterPattern,
@@ -102,7 +102,8 @@ export function validateSearch(args: CommandArgs): string | undefined {
 
 /** Values of one option are combined with OR, different options with AND. */
 export function buildSearchQuery(args: CommandArgs): SearchQuery {
-  const [text, pattern] = [stringValue(args, 'text'), stringValue(args, 'pattern')];
+  const text = stringValue(args, 'text');
+  const pattern = stringValue(args, 'pattern');
   const where = parseWhere(args, Date.now());
   return {
     ...toQueryFilter(
@@ -139,7 +140,7 @@ export function searchWarnings(args: CommandArgs, { isDiagnosed = false } = {}):
     ...notes,
     ...where.faults.map(formatWhereFault),
     ...(diagnosis === '' ? [] : [diagnosis]),
-    ...(usesField(where, 'by', 'user')
+    ...(searchesForUser(where)
       ? [
           l10n.t(
             'Only events that name the user are found. To find the other commands they sent, run “cloudhsm-logs decode” on the whole log.',

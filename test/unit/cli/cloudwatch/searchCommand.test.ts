@@ -199,6 +199,18 @@ describe('the search command', () => {
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));
   });
 
+  it('warns of commands that do not name their sender only if it searches for a user @slow', async () => {
+    for (const [where, isWarned] of [
+      ['user:app', true],
+      ['-(-by:app OR is:failed)', true],
+      ['-user:app', false],
+      ['-(by:app OR is:failed)', false],
+    ] as const) {
+      const { stderr } = await search(`--where=${where}`);
+      assert.equal(stderr.includes('Only events that name the user'), isWarned, where);
+    }
+  });
+
   it('gives the command that covers a pasted date outside the time range @slow', async () => {
     const { stderr } = await run('search', '--where', '2020-03-12 03:12 since:2h');
     assert.match(
