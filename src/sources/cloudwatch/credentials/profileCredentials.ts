@@ -28,6 +28,7 @@ import {
 } from './profiles';
 import { configError } from './configFile';
 import { type AwsConfiguration, type MergedProfile, readAwsConfiguration } from './configuration';
+import { fromContainer } from './containerCredentials';
 import { fromProcess, type ProcessHost } from './credentialProcess';
 import { needsSignIn } from './environmentFallback';
 import { type NotedFailure, withSignInFailures } from './signInFailures';
@@ -85,6 +86,7 @@ export async function createCredentialProvider(
     profile: inUse.found?.name,
     ...(chain.roles.length > 0 && { roles: chain.roles.length }),
   });
+  if (chain.roles.length === 0 && inUse.signIn === 'container') return fromContainer();
   const usesSts = chain.roles.length > 0 || inUse.signIn === 'webIdentity';
   const bare = withoutEndpoint(connection, chain.roles[0]?.values.region ?? region);
   const resolved = usesSts ? await resolveEndpoint(bare, 'sts') : bare;
@@ -236,7 +238,7 @@ function sourceCredentials(profile: MergedProfile, context: SignInContext): Prov
     case 'environment':
       return environmentKeys;
     case 'container':
-      return sdk.createCredentialChain(sdk.fromHttp({ logger }), sdk.fromContainerMetadata());
+      return fromContainer();
     case 'instance':
       return sdk.fromInstanceMetadata({ logger });
     case undefined:

@@ -89,8 +89,6 @@ const kindByName: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKi
   ['InvalidAccessKeyId', 'unknownKey'],
   ['AuthFailure', 'unknownKey'],
   ['OptInRequired', 'unknownKey'],
-  ['IncompleteSignature', 'malformedKey'],
-  ['IncompleteSignatureException', 'malformedKey'],
   ['AuthorizationHeaderMalformed', 'malformedKey'],
   ['RequestTimeTooSkewed', 'clockSkew'],
   ['RequestExpired', 'clockSkew'],
@@ -137,6 +135,10 @@ const kindByCode: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKi
 /** Node's TLS codes for a rejected certificate. */
 const certificateCode = /CERT|SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/;
 
+/** The key ID is the only part of that header that the user writes. AWS also blames the header if the date is missing. */
+const malformedHeader =
+  /Authorization header(?! requires existence)|key=value pair|slash-delimited/i;
+
 type Destination = Pick<ServiceConnection, 'region' | 'endpoint'>;
 
 /** Classifies an error. The connection's region and endpoint decide what an unknown host means. */
@@ -160,6 +162,8 @@ function classifyByName(error: AwsError): AwsErrorKind | undefined {
   if (name === 'InvalidSignatureException' || name === 'SignatureDoesNotMatch') {
     return /expired|not yet current/i.test(message) ? 'clockSkew' : 'wrongSignature';
   }
+  if (name.startsWith('IncompleteSignature') && malformedHeader.test(message))
+    return 'malformedKey';
   if (name === 'ResourceNotFoundException') {
     return /stream/i.test(message) ? 'logStreamGone' : 'logGroupGone';
   }

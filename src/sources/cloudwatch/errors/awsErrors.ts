@@ -79,12 +79,17 @@ export function explainAwsError(thrown: unknown, call: AwsCall, profile?: Profil
  * That may contain quotes itself, so everything from the first one on is dropped.
  */
 function dropQuotedRequest(error: Error, kind: AwsErrorKind): void {
-  const { message, stack = '' } = error;
-  const isOfSignature = kind === 'malformedKey' || kind === 'wrongSignature';
-  if (!isOfSignature && !/Authorization header|Credential=/.test(message)) return;
-  error.message = message.replace(/(?:['"]|\b(?:Authorization|Credential)=).*/s, '…');
+  const { name, message, stack = '' } = error;
+  const isOfSignature = kind === 'malformedKey' || name.includes('Signature');
+  if (!isOfSignature && !/IncompleteSignature|Authorization header|Credential=/.test(message))
+    return;
+  // Calls that wait for one sign-in share its error, so what is left must still be of the same kind.
+  error.message =
+    kind === 'malformedKey'
+      ? 'The Authorization header is malformed.'
+      : message.replace(/(?:['"]|\b(?:Authorization|Credential)=).*/s, '…');
   const frames = stack.replace(message, '').split('\n').slice(1);
-  error.stack = [`${error.name}: ${error.message}`, ...frames].join('\n');
+  error.stack = [`${name}: ${error.message}`, ...frames].join('\n');
 }
 
 const natures: Partial<Record<AwsErrorKind, ErrorNature>> = {

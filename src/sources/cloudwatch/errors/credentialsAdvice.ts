@@ -56,9 +56,7 @@ export function explainMissingCredentials(
         'The web identity provides no credentials. Check the file that AWS_WEB_IDENTITY_TOKEN_FILE or web_identity_token_file names, then try again.',
       );
     case 'container':
-      return l10n.t(
-        'The container provides no credentials. Check that its task or pod has a role and can reach its credentials endpoint, then try again.',
-      );
+      return explainContainerFailure(error);
     case 'instance':
       return l10n.t(
         'The instance provides no credentials. Check that it has a role and that its metadata service is on, then try again.',
@@ -92,6 +90,35 @@ export function explainMissingCredentials(
     remedy: 'signIn',
     terminal: 'aws login',
   };
+}
+
+/** Quotes nothing of the error, because the endpoint's answer may repeat the token. */
+function explainContainerFailure({ code, message }: AwsError): string {
+  if (code !== undefined) {
+    return l10n.t(
+      'The token file of the container cannot be read ({0}). Check that the file that AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE names is mounted and readable, then try again.',
+      code,
+    );
+  }
+  if (/Invalid character in header|token contains invalid/.test(message)) {
+    return l10n.t(
+      'There is a line break or another invalid character in the authorization token of the container. Remove it, then try again.',
+    );
+  }
+  const status = Number(/responded with status: (\d+)/.exec(message)?.[1]);
+  if (status === 429 || status >= 500) {
+    const sentence =
+      status === 429
+        ? 'The credentials endpoint of the container gets too many requests (HTTP status {0}). Wait a minute, then try again.'
+        : 'The credentials endpoint of the container failed (HTTP status {0}). Wait a minute, then try again.';
+    return l10n.t(sentence, status);
+  }
+  const advice = l10n.t(
+    'The container provides no credentials. Check that its task or pod has a role and can reach its credentials endpoint, then try again.',
+  );
+  return status === 401 || status === 403
+    ? `${advice} ${l10n.t('The endpoint answered with HTTP status {0}, so check the authorization token too.', status)}`
+    : advice;
 }
 
 export function explainSignedOut(

@@ -318,8 +318,23 @@ describe('an error that quotes the request', () => {
     ],
     [
       'IncompleteSignatureException',
-      `Authorization header requires a Date. Authorization=${header}`,
+      `Authorization header requires 'Signature' parameter. Authorization=${header}`,
       /ID is malformed/,
+    ],
+    [
+      'IncompleteSignatureException',
+      `Authorization header requires existence of either a 'X-Amz-Date' or a 'Date' header. Authorization=${header}`,
+      /failed \(IncompleteSignatureException\)/,
+    ],
+    [
+      'IncompleteSignatureException',
+      `Date must be in ISO-8601 'basic format'. Got '${secret}'.`,
+      /failed \(IncompleteSignatureException\)/,
+    ],
+    [
+      'IncompleteSignature',
+      'The request signature does not conform to AWS standards.',
+      /failed \(IncompleteSignature\)/,
     ],
     [
       'InvalidSignatureException',
@@ -329,8 +344,12 @@ describe('an error that quotes the request', () => {
     ['BadRequest', `Invalid Authorization header: "${header}"`, /BadRequest/],
   ] as const) {
     it(`keeps it from the message and the log: ${text.slice(0, 30)}`, () => {
-      const human = explainAwsError(service(name, text), { ...readCall, connection: plain });
-      assert.match((human as HumanError).message, said);
+      const thrown = service(name, text);
+      const explain = () =>
+        explainAwsError(thrown, { ...readCall, connection: plain }) as HumanError;
+      const human = explain();
+      assert.match(human.message, said);
+      assert.equal(explain().message, human.message, 'for a second call with the same error');
       const logged = formatErrorForLog(human);
       assert.ok(logged.includes(`Caused by: ${name}`) && !logged.includes(secret), logged);
     });
