@@ -15,10 +15,13 @@ const staleLockMs = 5000;
 /** Error codes for a refusal to change a folder's entries, although a file in it may be writable. */
 const refusals: readonly unknown[] = ['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EXDEV'];
 
+/** Error codes of a file system that lacks an operation. */
+const unsupported: readonly unknown[] = ['ENOSYS', 'ENOTSUP'];
+
 /**
  * Replaces a file all at once, or creates it. It keeps its permissions and its group, and a link stays a link.
  * As in Git, the new content is written to a lock file, so that no edit overwrites another.
- * Where that cannot be renamed, as for a device, a mounted file or a read-only folder, it is copied into the file.
+ * It is copied into the file instead for a device, a mounted file, a read-only folder, or a share that refuses `chmod`.
  * @param fill writes the new content
  * @param mayRename whether the new file can stand in for the old one
  * @throws HumanError if the file cannot be written, or whatever `fill` throws. The file is then unchanged,
@@ -43,12 +46,13 @@ export async function replaceFile(
     const ignoreRefusal = (error: unknown): undefined => {
       if (!before || !refusals.includes((error as NodeJS.ErrnoException).code)) throw error;
     };
-    const beside = await lock(path).catch(ignoreRefusal);
+    // Private until it has the permissions of the file, which it may never get.
+    const beside = await lock(path, before && 0o600).catch(ignoreRefusal);
     copy = beside ?? (await lockInTemporaryFolder(`${before?.dev}-${before?.ino}`));
-    if (before && beside) copyAccess(before, beside.path);
+    const hasSameAccess = before && beside && copyAccess(before, beside.path);
     await fill(copy.path);
     const isInPlace =
-      before && (!beside || isMounted(path) || !mayRename(before, fs.statSync(copy.path)));
+      before && (!hasSameAccess || isMounted(path) || !mayRename(before, fs.statSync(copy.path)));
     if (!isInPlace && (await renameFile(copy.path, path).then(() => true, ignoreRefusal)))
       copy.keep();
     else await overwriteFile(path, copy);
@@ -82,18 +86,27 @@ function isMounted(path: string): boolean {
 function writeError(error: unknown): unknown {
   const { code = '', syscall } = error as NodeJS.ErrnoException;
   const sentence =
-    'it cannot be written ({0}). Check its folder, its permissions and the free disk space.';
+    syscall === 'rename' && [...unsupported, ...refusals].includes(code)
+      ? 'it was not written, because files cannot be renamed there ({0}), as in a mounted bucket. Write it to a local disk, then copy it.'
+      : 'it cannot be written ({0}). Check its folder, its permissions and the free disk space.';
   return syscall === undefined ? error : new HumanError(l10n.t(sentence, code));
 }
 
-function copyAccess({ mode, uid, gid }: fs.Stats, file: string): void {
-  fs.chmodSync(file, mode);
+/** @returns false if the file system refuses to set permissions */
+function copyAccess({ mode, uid, gid }: fs.Stats, file: string): boolean {
+  try {
+    fs.chmodSync(file, mode);
+  } catch (error) {
+    if ([...unsupported, ...refusals].includes((error as NodeJS.ErrnoException).code)) return false;
+    throw error;
+  }
   try {
     fs.chownSync(file, -1, gid);
     fs.chownSync(file, uid, -1);
   } catch {
     // Only a group's members may assign it, and only root may change the owner.
   }
+  return true;
 }
 
 function lockInTemporaryFolder(name: string): Promise<TemporaryPath> {

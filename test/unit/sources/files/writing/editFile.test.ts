@@ -83,6 +83,42 @@ describe('editing a file', () => {
     assert.deepEqual(state(), ['new', 'a.json']);
   });
 
+  it('writes in place, from a private copy, if the file system refuses chmod', async function () {
+    skipOnWindows(this, 'permissions');
+    fs.chmodSync(file, 0o640);
+    const before = fs.statSync(file);
+    for (const code of ['EPERM', 'ENOTSUP']) {
+      mock.method(fs, 'chmodSync', () => assert.fail(systemError(code)));
+      await editFile(file, () => {
+        assert.equal(fs.statSync(`${file}.cloudhsm-lock`).mode & 0o777, 0o600);
+        return code;
+      });
+      const { mode, ino } = fs.statSync(file);
+      assert.deepEqual([mode, ino, ...state()], [before.mode, before.ino, code, 'a.json']);
+      mock.reset();
+    }
+  });
+
+  it('leaves it unchanged if chmod fails for another reason', async () => {
+    mock.method(fs, 'chmodSync', () => assert.fail(systemError('EIO')));
+    await assert.rejects(
+      editFile(file, () => 'new'),
+      /cannot be written \(EIO\)/,
+    );
+    assert.deepEqual(state(), ['old', 'a.json']);
+  });
+
+  it('names the cause, and writes nothing, if the file system has no rename', async () => {
+    const missing = Object.assign(systemError('ENOSYS'), { syscall: 'rename' });
+    mock.method(disk, 'rename', () => Promise.reject(missing));
+    for (const target of [file, path.join(folder.path, 'b.json')])
+      await assert.rejects(
+        editFile(target, () => 'new'),
+        /cannot be renamed there \(ENOSYS\).* local disk/,
+      );
+    assert.deepEqual(state(), ['old', 'a.json']);
+  });
+
   it('keeps the old text and names a complete copy if the disk fills during an in-place write', async () => {
     mock.method(disk, 'rename', () => Promise.reject(systemError('EXDEV')));
     const copying = mock.method(FileBytes.prototype, 'fill');
