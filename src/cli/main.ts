@@ -1,3 +1,4 @@
+import { homedir } from 'node:os';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../log/text/printable';
 import { limitMessage } from '../sources/files/readErrors';
@@ -48,6 +49,15 @@ process.stderr.on('error', (error: NodeJS.ErrnoException) => {
   if (!isGate || !isClosedPipe(error)) process.exit(exitCodes.failed);
 });
 
+/** A container may run as a user who has no home folder. The AWS SDK fails without one, even if it needs no file. */
+function ensureHome(): void {
+  try {
+    homedir();
+  } catch {
+    process.env.HOME = '/nonexistent';
+  }
+}
+
 /** Loads the program only after the signal handlers are installed. */
 async function run(args: readonly string[]): Promise<number> {
   const limits = detectTightLimits();
@@ -58,6 +68,7 @@ async function run(args: readonly string[]): Promise<number> {
   if (process.env[supervisedVariable] !== undefined) {
     process.once('disconnect', () => process.exit(exitCodes.failed));
   }
+  ensureHome();
   onReaderGone(endQuietly);
   const interrupts = new Interrupts();
   const [{ runProgram }, { processIo }] = await Promise.all([

@@ -1,3 +1,4 @@
+import * as l10n from '@vscode/l10n';
 import { fromBase64 } from './text/base64';
 
 /** The part of the WebAssembly API used here. Node and browser typings differ. */
@@ -6,8 +7,17 @@ interface Engine {
   readonly Instance: new (module: object, imports?: object) => { readonly exports: unknown };
 }
 
+/** No log can be read, so it is not the fault of any one file. */
+export class MissingWebAssembly extends Error {}
+
 function engine(): Engine {
-  return (globalThis as unknown as { readonly WebAssembly: Engine }).WebAssembly;
+  const { WebAssembly } = globalThis as unknown as { readonly WebAssembly?: Engine };
+  if (WebAssembly !== undefined) return WebAssembly;
+  throw new MissingWebAssembly(
+    l10n.t(
+      'reading logs needs WebAssembly, which is turned off in this Node.js. Run it without --jitless, and check NODE_OPTIONS.',
+    ),
+  );
 }
 
 /**

@@ -11,7 +11,7 @@ import { type ClientSource, openClientFile } from '../../sources/files/clientPie
 import { readStoredChunks, type StoredFile } from '../../sources/files/fileBytes';
 import { openRawFile, type RawFile } from '../../sources/files/indexedFile';
 import { readListingFile } from '../../sources/files/listingFile';
-import { listLogFiles } from '../../sources/files/logFiles';
+import { type LeftOutListener, listLogFiles } from '../../sources/files/logFiles';
 import { type OpenedLog, openLog, type OpenLogOptions } from '../../sources/files/openLog';
 import type { UnpackBudget } from '../../sources/files/unpackBudget';
 import { DamagedArchive } from './inputErrors';
@@ -41,12 +41,11 @@ export interface Disk {
   /**
    * Expands an operand: a file to itself, a folder or archive to its files, recursively and sorted by name.
    * @param beside all file operands
-   * @param onCachedStream receives the folder of each stream in a cache, whose files are left out
    */
   filesOf(
     operand: string,
     beside?: readonly string[],
-    onCachedStream?: (folder: string) => void,
+    onLeftOut?: LeftOutListener,
   ): Promise<readonly string[]>;
   /**
    * Returns undefined if the path is inaccessible. Without this method, every path counts as a
@@ -119,9 +118,9 @@ export function createNodeDisk({ standardInput, ...abortable }: DiskOptions = {}
     firehoseObjects,
     close: () => archives.close(),
     read: (file) => (file === '-' && standardInput ? standardInput() : read(file)),
-    async filesOf(operand, beside, onCachedStream) {
+    async filesOf(operand, beside, onLeftOut) {
       const files: string[] = [];
-      const found = listLogFiles(operand, beside, archives, noteFirehoseObject, onCachedStream);
+      const found = listLogFiles(operand, beside, archives, noteFirehoseObject, onLeftOut);
       for await (const file of found) {
         if (files.push(file) % filesPerPause === 0) await hostSlicing.pause();
         abortable.signal?.throwIfAborted();

@@ -13,6 +13,7 @@ import {
 } from '../../log/listings/listing';
 import { isEmptyListing } from '../../log/listings/readListing';
 import { getOrAdd } from '../../log/collections/maps';
+import { MissingWebAssembly } from '../../log/wasm';
 import { eventlessFileMessage } from './eventlessFiles';
 import type { Batch, EventBatch } from './eventBatch';
 import { type FileResult, FileTally, strayTextMessage, unlistedTextMessage } from './fileTally';
@@ -169,10 +170,10 @@ export class InputNotes {
 
   /**
    * Reports a file that could not be read completely.
-   * @throws OutOfMemory, which is not the file's fault
+   * @throws OutOfMemory or MissingWebAssembly, which are not the file's fault
    */
   failed(file: string, error: unknown): void {
-    if (error instanceof OutOfMemory) throw error;
+    if (error instanceof OutOfMemory || error instanceof MissingWebAssembly) throw error;
     if (error instanceof ListingPipe) {
       this.files.delete(file);
       return;

@@ -1,4 +1,5 @@
 /** Turns the files and folders that a user names into logs. */
+import * as l10n from '@vscode/l10n';
 import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { findArchiveCopies, copiesMessage, type FoundFile } from './archiveCopies';
 import { ClientFiles } from './clientFiles';
@@ -14,7 +15,7 @@ import { unreadCacheMessages } from './unreadCaches';
 /** Receives what the operands turn out to be. */
 interface OperandNotes {
   readonly copies: Map<string, string>;
-  add(code: 'repeated', file: undefined, sentence: string): void;
+  add(code: 'repeated' | 'skipped', file: string | undefined, sentence: string): void;
   addCaveat(sentence: string): void;
   again(file: string): void;
   foundIn(folder: string, file: string): void;
@@ -121,12 +122,14 @@ export async function expandOperand(
   operand: string,
   disk: Disk,
   beside?: readonly string[],
+  onLostAndFound?: (folder: string) => void,
 ): Promise<Record<'files' | 'cachedStreams' | 'unreadStreams', readonly string[]>> {
   const cachedStreams: string[] = [];
   const unreadStreams: string[] = [];
-  const files = await disk.filesOf(operand, beside, (folder) =>
-    (findEnclosingArchive(folder) === undefined ? cachedStreams : unreadStreams).push(folder),
-  );
+  const files = await disk.filesOf(operand, beside, (folder, kind) => {
+    if (kind === 'lostAndFound') onLostAndFound?.(folder);
+    else (findEnclosingArchive(folder) === undefined ? cachedStreams : unreadStreams).push(folder);
+  });
   if (cachedStreams.length === 0) return { files, cachedStreams, unreadStreams };
   const others = files.filter((file) => file !== operand);
   for (const file of others)
@@ -146,8 +149,19 @@ async function findDistinctFiles(
   const unread: string[] = [];
   const seen = new Set<string>();
   const found: FoundFile[] = [];
+  const noteLostAndFound = (folder: string): void =>
+    notes.add(
+      'skipped',
+      folder,
+      l10n.t('skipped: this folder of the file system cannot be listed.'),
+    );
   for (const operand of operands) {
-    const { files, cachedStreams, unreadStreams } = await expandOperand(operand, disk, operands);
+    const { files, cachedStreams, unreadStreams } = await expandOperand(
+      operand,
+      disk,
+      operands,
+      noteLostAndFound,
+    );
     for (const folder of unreadStreams) if (isInUse?.(folder) !== true) unread.push(folder);
     for (const folder of cachedStreams) if (isInUse?.(folder) !== true) cached.set(folder, operand);
     for (const file of files) {

@@ -107,7 +107,8 @@ export class ServedLogs {
     if (last?.version === version && (isRecent || !hasGroup)) return last;
     // Reuse a snapshot that took too long to read, or every retry on a growing log would time out too.
     if (last !== undefined && isRecent && this.endedAtMs > last.timeMs + timeoutMs) return last;
-    [this.last, this.printed] = [undefined, []];
+    this.last = undefined;
+    this.printed = [];
     const rules = (await readRulesFile(stringValue(args, 'rules'), io))?.rules;
     if (rules === undefined) throw this.failure(l10n.t('The rules file must be corrected.'));
     const notes = new InputProblems(io);
@@ -150,8 +151,8 @@ export class ServedLogs {
     const cached: string[] = [];
     const note = (folder: string) => cached.push(`${folder} ${io.identify?.(folder)?.touched}`);
     // With a log group, each reading changes the cache.
-    const onCachedStream = args.values.cache === undefined ? note : undefined;
-    const files = await Promise.all(operands.map((word) => io.filesOf(word, [], onCachedStream)));
+    const onLeftOut = args.values.cache === undefined ? note : undefined;
+    const files = await Promise.all(operands.map((word) => io.filesOf(word, [], onLeftOut)));
     const versions = files.flat().map((file) => {
       const { id, size, touched } = io.identify?.(file) ?? {};
       return id === undefined ? file : [file, id, size, touched].join(' ');

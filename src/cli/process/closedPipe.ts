@@ -5,10 +5,11 @@ const everyMs = 250;
 
 /**
  * (module (import "wasi_snapshot_preview1" "poll_oneoff" (func (param i32 i32 i32 i32) (result i32)))
- *   (memory (export "memory") 1) (export "poll" (func 0)) (func (export "_start")))
+ *   (memory (export "memory") 1 1) (export "poll" (func 0)) (func (export "_start")))
+ * For a memory without a maximum, V8 would reserve 4 GB of address space.
  */
 const pollModule =
-  'AGFzbQEAAAABDAJgBH9/f38Bf2AAAAImARZ3YXNpX3NuYXBzaG90X3ByZXZpZXcxC3BvbGxfb25lb2ZmAAADAgEBBQMBAAEHGgMGbWVtb3J5AgAEcG9sbAAABl9zdGFydAABCgQBAgAL';
+  'AGFzbQEAAAABDAJgBH9/f38Bf2AAAAImARZ3YXNpX3NuYXBzaG90X3ByZXZpZXcxC3BvbGxfb25lb2ZmAAADAgEBBQQBAQEBBxoDBm1lbW9yeQIABHBvbGwAAAZfc3RhcnQAAQoEAQIACw==';
 
 /**
  * Calls back when the reader of standard output closes the pipe. Node.js only notices on the next
@@ -50,7 +51,8 @@ function createPipeProbe(): () => boolean {
   view.setUint32(16, 1, true);
   view.setUint32(48 + 16, 1, true);
   view.setBigUint64(48 + 24, 1_000_000n, true);
-  const [events, found] = [128, 512];
+  const events = 128;
+  const found = 512;
   return () => {
     if (poll(0, events, 2, found) !== 0) throw new Error('The system does not tell.');
     // A 32-byte event has its error at offset 8 and its type at 10.

@@ -1,7 +1,11 @@
+import { constants } from 'node:os';
 import { removeTemporaryPaths, watchTemporaryPaths } from '../../sources/files/temporaryPath';
 
 /** SIGHUP is sent when the terminal closes. */
 export const interruptSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** The first process of a container gets only the signals that it listens for, even from itself. */
+const isFirstProcess = process.pid === 1;
 
 /**
  * Catches signals while commands are loading, a command has a handler, or there are temporary files to remove.
@@ -58,13 +62,14 @@ export class Interrupts {
       this.waiting = signal;
     } else {
       removeTemporaryPaths();
+      if (isFirstProcess) process.exit(128 + constants.signals[signal]);
       this.listen(false);
       process.kill(process.pid, signal);
     }
   };
 
   private get mustListen(): boolean {
-    return this.isLoading || this.handlers.size > 0 || this.hasTemporaryPaths;
+    return isFirstProcess || this.isLoading || this.handlers.size > 0 || this.hasTemporaryPaths;
   }
 
   private updateListeners(): void {

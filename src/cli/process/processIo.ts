@@ -60,7 +60,7 @@ export function processIo(
     isTerminal: stdout.isTTY,
     isFile: isRegularFile(stdout.fd),
     ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: hasColours(stdout) }),
-    status: stderr.isTTY ? status : undefined,
+    status: stderr.isTTY && process.env.TERM !== 'dumb' ? status : undefined,
     async write(text) {
       if (stdout.isTTY) status('');
       // The callback also comes after an error, which `main.ts` handles.

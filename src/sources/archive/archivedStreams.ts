@@ -22,6 +22,7 @@ import { type ArchivedStream, EventArchive, explainArchiveError } from './eventA
 import { type Expiry, findOldestKept, renewExpiry } from './expiry';
 import { findUnreadTimes, recordLapses } from './lapses';
 import { cacheFolder } from '../files/pathNames';
+import { isTemporaryPath } from '../files/temporaryPath';
 
 export interface ArchivedStreamsOptions extends Pick<
   FetchOptions,
@@ -243,7 +244,8 @@ export class ArchivedStreams {
   }
 
   private async fetch(streams: readonly FetchTarget[]): Promise<void> {
-    const fetching = new RangeFetch({ ...this.options, streams, range: allTime });
+    const isTemporary = isTemporaryPath(this.options.folder);
+    const fetching = new RangeFetch({ ...this.options, streams, range: allTime, isTemporary });
     for await (const _ of fetching.run());
     this.options.signal?.throwIfAborted();
     this.unread = fetching.unread;

@@ -1,6 +1,7 @@
 import * as path from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
+import { isTemporaryPath, temporaryFetchError } from '../files/temporaryPath';
 import { HumanError } from '../humanError';
 import {
   checkSegment,
@@ -119,6 +120,7 @@ export async function readArchivedLabel(
 export function explainArchiveError(cause: unknown, folder: string): unknown {
   const { code, syscall, path: file = folder } = Object(cause) as NodeJS.ErrnoException;
   if (syscall === undefined) return cause;
+  if (isTemporaryPath(folder)) return temporaryFetchError(cause);
   let advice = l10n.t('Check the folder, or choose another.');
   if (isDiskFull(cause)) advice = l10n.t('The disk is full. Free up space outside the cache.');
   if (code === 'EACCES' || code === 'EPERM')

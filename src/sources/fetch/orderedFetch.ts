@@ -7,10 +7,7 @@ import { RangeFetch, type FetchProgress, type UnreadRange } from './rangeFetch';
 import type { LogSource } from '../model/logSource';
 import type { KnownStream } from '../model/logGroup';
 import type { MsRange } from '../../log/time/units';
-import { tmpdir } from 'node:os';
-import * as l10n from '@vscode/l10n';
-import { makeTemporaryFolder, type TemporaryPath } from '../files/temporaryPath';
-import { HumanError } from '../humanError';
+import { makeTemporaryFolder } from '../files/temporaryPath';
 import { diskDirectory, folderName, CacheDirectory } from '../cache/cacheDirectory';
 import type { RetryListener } from '../retries';
 
@@ -51,7 +48,7 @@ export class OrderedFetch {
   ): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     const { onProgress } = this.request;
     if (streams.length === 0) return;
-    const folder = createScratchFolder();
+    const folder = makeTemporaryFolder();
     const directory = new CacheDirectory(diskDirectory(folder.path));
     try {
       const targets: FetchTarget[] = [];
@@ -61,6 +58,7 @@ export class OrderedFetch {
         ...this.request,
         range,
         streams: targets,
+        isTemporary: true,
         clock: systemClock,
         random: () => Math.random(),
       });
@@ -68,23 +66,5 @@ export class OrderedFetch {
     } finally {
       folder.remove();
     }
-  }
-}
-
-function createScratchFolder(): TemporaryPath {
-  try {
-    return makeTemporaryFolder();
-  } catch (cause) {
-    const { code } = Object(cause) as { readonly code?: unknown };
-    throw new HumanError(
-      l10n.t(
-        'What is fetched cannot be put into the folder for temporary files, {0} ({1}). Make room there, or set {2} to another folder.',
-        tmpdir(),
-        String(code),
-        process.platform === 'win32' ? 'TEMP' : 'TMPDIR',
-      ),
-      undefined,
-      { cause },
-    );
   }
 }

@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import type { Clock } from '../clock';
 import { eventsInRange, countCharacters, sortStoredEvents } from '../model/storedEvents';
 import { asHumanError, HumanError } from '../humanError';
+import { temporaryFetchError } from '../files/temporaryPath';
 import { findVanishedEvents } from '../model/knownEvents';
 import type { EventPage, LogSource } from '../model/logSource';
 import type { StoredEvent, StreamName } from '../model/logGroup';
@@ -27,6 +28,8 @@ export interface FetchOptions {
   readonly written?: Set<string>;
   /** The cache that may evict events to make room. Without one, nothing is ever deleted. */
   readonly cache?: Pick<EventCache, 'makeRoom' | 'freeAll'>;
+  /** Whether the events are written to TMPDIR, where they are not kept. */
+  readonly isTemporary?: boolean;
   readonly clock: Clock;
   /** In [0, 1). */
   readonly random: () => number;
@@ -313,6 +316,7 @@ export class RangeFetch {
       await write();
     } catch (error) {
       if (error instanceof HumanError) this.fatal = error;
+      else if (this.options.isTemporary) this.fatal = temporaryFetchError(error);
       else if (!isDiskFull(error)) this.fatal = diskFailed(error);
       else {
         await this.options.cache?.freeAll().catch(() => undefined);

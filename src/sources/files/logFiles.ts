@@ -1,5 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
-import { readdir, realpath } from 'node:fs/promises';
+import { lstat, readdir, realpath } from 'node:fs/promises';
 import * as path from 'node:path';
 import { parseTree, type ParseError } from 'jsonc-parser';
 import { Archives } from './archives/archives';
@@ -25,6 +25,9 @@ const rulesMembers: ReadonlySet<unknown> = new Set([
 /** Larger files are assumed to be logs, so that they are not read twice. */
 const maxRulesBytes = 1 << 18;
 
+/** Receives a folder whose files are not listed: a stream in a cache, or a volume's `lost+found`. */
+export type LeftOutListener = (folder: string, kind: 'cachedStream' | 'lostAndFound') => void;
+
 /**
  * Expands a path to its files, recursively and sorted by name. From an evidence export, only the
  * logs are taken. Rules files, Git's folder and our cache are left out. An empty or unreadable folder is yielded
@@ -32,18 +35,17 @@ const maxRulesBytes = 1 << 18;
  * @param beside all paths given, since a shell expands `FOLDER/*` to every file of an evidence
  * export
  * @param isKnownLog spares a file in a folder the tests for archives and rules
- * @param onCachedStream receives the folder of each stream in a cache
  */
 export async function* listLogFiles(
   given: string,
   beside: readonly string[] = [],
   archives = new Archives(),
   isKnownLog: (file: string) => boolean = () => false,
-  onCachedStream?: (folder: string) => void,
+  onLeftOut?: LeftOutListener,
 ): AsyncGenerator<string, void, undefined> {
   if (await isBesideEvidence(given, beside, archives)) return;
   let isEmpty = true;
-  for await (const file of walkPath(given, new Set(), archives, isKnownLog, onCachedStream)) {
+  for await (const file of walkPath(given, new Set(), archives, isKnownLog, onLeftOut)) {
     isEmpty = false;
     yield file;
   }
@@ -56,11 +58,13 @@ async function* walkPath(
   seen: Set<string>,
   archives: Archives,
   isKnownLog: (file: string) => boolean,
-  onCachedStream: ((folder: string) => void) | undefined,
+  onLeftOut: LeftOutListener | undefined,
 ): AsyncGenerator<string, void, undefined> {
   const names = given === '-' ? undefined : await listEntries(given, archives);
   if (names === undefined) {
-    if (seen.size === 0 || !(await isRulesFile(given, archives))) yield given;
+    if (seen.size === 0) yield given;
+    else if (await isLostAndFound(given)) onLeftOut?.(given, 'lostAndFound');
+    else if (!(await isRulesFile(given, archives))) yield given;
     return;
   }
   if ((archives.at(given)?.faults.length ?? 0) > 0) yield given;
@@ -69,7 +73,7 @@ async function* walkPath(
   seen.add(real);
   const streams = await findCachedStreams(given, names, archives);
   if (streams !== undefined) {
-    for (const folder of streams) onCachedStream?.(folder);
+    for (const folder of streams) onLeftOut?.(folder, 'cachedStream');
     return;
   }
   const besides = (await isEvidence(given, names, archives)) ? besidesEvidence : [];
@@ -77,7 +81,7 @@ async function* walkPath(
     if (besides.includes(name)) continue;
     const file = path.join(given, name);
     if (isKnownLog(file)) yield file;
-    else yield* walkPath(file, seen, archives, isKnownLog, onCachedStream);
+    else yield* walkPath(file, seen, archives, isKnownLog, onLeftOut);
   }
 }
 
@@ -100,6 +104,12 @@ async function findCachedStreams(
       streams.push(inner);
   }
   return streams;
+}
+
+/** A file system such as ext4 keeps this folder at its root, and only root may list it. A link could lead anywhere. */
+async function isLostAndFound(entry: string): Promise<boolean> {
+  if (path.basename(entry) !== 'lost+found') return false;
+  return (await lstat(entry).catch(() => undefined))?.isDirectory() === true;
 }
 
 /** Whether a file holds audit rules and nothing else. */

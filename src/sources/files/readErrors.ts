@@ -2,6 +2,7 @@ import { lstatSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
+import { MissingWebAssembly } from '../../log/wasm';
 import { parseLogGroupArn } from '../model/arn';
 import { HumanError } from '../humanError';
 import { findEnclosingArchive } from './archives/archives';
@@ -56,6 +57,7 @@ export function readErrorMessage(
 
 /** Names the limit of the system or of Node.js behind an error; undefined for any other error. */
 export function limitMessage(error: unknown): string | undefined {
+  if (error instanceof MissingWebAssembly) return error.message;
   const { code, message = '' } = Object(error) as Partial<NodeJS.ErrnoException>;
   if (code === 'EMFILE' || code === 'ENFILE') {
     return l10n.t('too many files are open. Read fewer at a time, or raise “ulimit -n”.');

@@ -1,6 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import * as l10n from '@vscode/l10n';
+import { HumanError } from '../humanError';
 
 // Module state, because exit and signals concern the whole process.
 const existing = new Set<TemporaryPath>();
@@ -42,10 +44,28 @@ export class TemporaryPath {
 
 /**
  * Makes a folder in TMPDIR that only this user can read.
- * @throws the error of the file system
+ * @throws HumanError if TMPDIR is full or not writable
  */
 export function makeTemporaryFolder(): TemporaryPath {
-  return new TemporaryPath(() => mkdtempSync(join(tmpdir(), 'cloudhsm-logs-')));
+  try {
+    return new TemporaryPath(() => mkdtempSync(join(tmpdir(), 'cloudhsm-logs-')));
+  } catch (cause) {
+    throw temporaryFetchError(cause);
+  }
+}
+
+export function isTemporaryPath(path: string): boolean {
+  return [...existing].some((temporary) => temporary.path === path);
+}
+
+export function temporaryFetchError(cause: unknown): HumanError {
+  const message = l10n.t(
+    'What is fetched cannot be put into the folder for temporary files, {0} ({1}). Make room there, or set {2} to another folder.',
+    tmpdir(),
+    String((Object(cause) as NodeJS.ErrnoException).code),
+    process.platform === 'win32' ? 'TEMP' : 'TMPDIR',
+  );
+  return new HumanError(message, 'retry', { cause });
 }
 
 /** Tells the owner of the process's signals when it must catch them and call `removeTemporaryPaths`. */

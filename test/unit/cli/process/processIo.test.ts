@@ -43,6 +43,24 @@ describe('a terminal', () => {
     }
   });
 
+  it('gets neither a status line nor colours if it is dumb', () => {
+    const terminal = Object.create(WriteStream.prototype) as typeof process.stdout;
+    const streams = {
+      stdin: process.stdin,
+      stdout: terminal,
+      stderr: terminal,
+    } as unknown as NodeJS.Process;
+    const abilities = ['xterm', 'dumb'].map((TERM) => {
+      process.env = { TERM };
+      const { status, hasColours } = processIo(streams, { onInterrupt: () => () => undefined });
+      return [status !== undefined, hasColours];
+    });
+    assert.deepEqual(abilities, [
+      [true, true],
+      [false, false],
+    ]);
+  });
+
   it('has its colours turned off by NO_COLOR only if that is not empty', () => {
     const stdout = Object.create(WriteStream.prototype) as typeof process.stdout;
     const streams = { stdin: process.stdin, stdout, stderr: process.stderr };
