@@ -34,7 +34,7 @@ export class GapWitnesses {
   addGap(boot: ReplayBoot, index: number): void {
     const { logins } = this.tables;
     const fromUsecs = boot.gapStartUsecs - boot.aheadUsecs;
-    if (fromUsecs === -Infinity || logins.isMissingOn(boot, boot.gapStartUsecs)) return;
+    if (fromUsecs === -Infinity || logins.isMissingOn(boot)) return;
     this.gaps.push({
       boot,
       index,

@@ -13,7 +13,7 @@ export type OnConnectionLost = (connection: Connection, end: TimedEvent) => void
 const maxDelayUsecs = 1_000_000;
 /** Two logins of one user are twins if they begin within this many µs. */
 const twinDelayUsecs = 250_000;
-/** Limits the search through a burst of logins by one user. */
+/** Limits the search through a burst of logins by one user, and through those beyond a clock's jump. */
 const maxAtOnce = 128;
 
 /** Tracks a cluster's logins during the replay. */
@@ -222,7 +222,7 @@ export class LoginTracker {
     const { all, hsmLogins } = this;
     const { boot } = connection;
     const { sequence, gapEnd, gapEndUsecs, hsmNumber } = boot;
-    let login = this.findRecordedElsewhere(boot, user);
+    let login = this.findRecordedElsewhere(boot, user, end.timeUsecs);
     if (login === none) login = all.add(this.account(user, userType), boot, gapEndUsecs, noEvent);
     this.foundLate++;
     all.hsm.set(login, hsmNumber);
@@ -235,16 +235,35 @@ export class LoginTracker {
   }
 
   /** A user's open login that other HSMs recorded during this one's last gap, or `none`. */
-  private findRecordedElsewhere(
-    { hsmNumber, gapStartUsecs, gapEndUsecs, aheadUsecs }: BootConnections,
-    user: string,
-  ): number {
+  private findRecordedElsewhere(boot: BootConnections, user: string, nowUsecs: number): number {
     const { all } = this;
-    const from = gapStartUsecs - aheadUsecs - maxDelayUsecs;
-    for (let login = all.length; (login = all.findLastSince(from, login - 1)) !== none;) {
+    const { hsmNumber, gapEndUsecs, aheadUsecs } = boot;
+    return this.findSinceGap(boot, maxDelayUsecs, nowUsecs, (login) => {
       const known = all.clusterKnown.at(login) + aheadUsecs;
       const isOpen = known <= gapEndUsecs && all.isOpen(login) && all.user(login) === user;
-      if (isOpen && !this.isRecordedOn(login, hsmNumber)) return login;
+      return isOpen && !this.isRecordedOn(login, hsmNumber);
+    });
+  }
+
+  /**
+   * The last login that passes a test and began at most `delayUsecs` before an HSM's last gap, or `none`. If many are
+   * dated long after the present, a clock was set back, and the rest are older than the gap whatever their dates.
+   * @param nowUsecs by the clock of that HSM
+   */
+  private findSinceGap(
+    { gapStartUsecs, aheadUsecs }: BootConnections,
+    delayUsecs: number,
+    nowUsecs: number,
+    test: (login: number) => boolean,
+  ): number {
+    const { all } = this;
+    const from = gapStartUsecs - aheadUsecs - delayUsecs;
+    const future = Math.max(gapStartUsecs, nowUsecs) - aheadUsecs + maxLateUsecs;
+    let login = all.length;
+    for (let left = maxAtOnce; left > 0;) {
+      login = all.findLastSince(from, login - 1);
+      if (login === none || test(login)) return login;
+      if (all.clusterKnown.at(login) > future) left--;
     }
     return none;
   }
@@ -281,16 +300,12 @@ export class LoginTracker {
     }
   }
 
-  /** Whether an HSM lacks a login that others have recorded since a time. */
-  isMissingOn({ hsmNumber, aheadUsecs }: BootConnections, sinceUsecs: number): boolean {
-    const { all } = this;
-    if (all.hsms.length === 1) return false;
+  /** Whether an HSM lacks a login that others have recorded since the gap began that has just ended. */
+  isMissingOn(boot: BootConnections): boolean {
+    if (this.all.hsms.length === 1) return false;
+    const isLacking = (login: number): boolean => this.lacksLogin(boot.hsmNumber, login);
     // The copy of an earlier login may still have been on its way.
-    const from = sinceUsecs - aheadUsecs - this.delayUsecs;
-    for (let login = all.length; (login = all.findLastSince(from, login - 1)) !== none;) {
-      if (this.lacksLogin(hsmNumber, login)) return true;
-    }
-    return false;
+    return this.findSinceGap(boot, this.delayUsecs, boot.gapEndUsecs, isLacking) !== none;
   }
 
   /**
@@ -302,9 +317,12 @@ export class LoginTracker {
     const { all } = this;
     const to = gapEndUsecs + this.delayUsecs;
     // In a growing log, it may have arrived after later ones.
-    for (let login = first; login < all.length; login++) {
-      if (all.clusterKnown.at(login) > to + maxLateUsecs) break;
-      if (all.clusterKnown.at(login) <= to && this.lacksLogin(hsmNumber, login)) return true;
+    for (let login = first, left = maxAtOnce; login < all.length && left > 0; login++) {
+      const known = all.clusterKnown.at(login);
+      if (known > to + maxLateUsecs) break;
+      if (known <= to && this.lacksLogin(hsmNumber, login)) return true;
+      // If many are dated long before, a clock was set back after the gap.
+      if (known < gapEndUsecs - maxLateUsecs) left--;
     }
     return false;
   }
