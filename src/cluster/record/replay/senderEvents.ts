@@ -134,9 +134,8 @@ export class SenderEvents {
         return this.pairCommand(event, fields.key || undefined);
       case 'generate-key':
       case 'import-key':
-        this.tables.copies.addCreation(fields.key, event, this.deletions);
-        if (fields.secondKey !== 0)
-          this.tables.copies.addCreation(fields.secondKey, event, this.deletions);
+        this.addCreation(event, fields.key);
+        this.addCreation(event, fields.secondKey);
         return false;
       case 'extract-key':
       case 'insert-key':
@@ -148,15 +147,22 @@ export class SenderEvents {
     }
   }
 
+  private addCreation(event: ReplayEvent, handle: ExactNumber): void {
+    if (handle === 0) return;
+    this.tables.copies.addCreation(handle, event, this.deletions);
+    this.tables.copiedKeys.addCreation(handle);
+  }
+
   private pairDeletion(event: ReplayEvent, handle: ExactNumber): boolean {
     const { opcode } = event.fields.facts;
     this.deletions.add(opcode);
-    const isCopied = this.tables.copies.addDeletion(handle, event);
+    const isCopied = this.tables.copiedKeys.addDeletion(handle, event);
     return this.pairCommand(event, handle, opcode, isCopied);
   }
 
   private pairKeyCopy(event: ReplayEvent, handle: ExactNumber): void {
     if (handle === 0) return;
+    this.tables.copiedKeys.addHolder(handle, event);
     if (event.fields.facts.command === 'extract-key')
       this.tables.copies.addExtraction(handle, event);
     else this.tables.copies.addInsertion(handle, event);

@@ -3,20 +3,10 @@ import { logOf, noEvent, type EventRef, rowOf } from '../recordLog';
 import { IntegerList, none, NumberList } from './columns';
 import {
   type CommandTarget,
-  type HsmChain,
   type HsmEvent,
-  includes,
   type PendingCommand,
   RecentCommands,
 } from './recentCommands';
-
-/** A key that was copied between HSMs. */
-interface CopiedKey {
-  /** The HSMs that extracted or inserted it. */
-  readonly hsms: HsmChain;
-  /** Until when an HSM may record its deletion, by the cluster's clock. */
-  untilUsecs: number;
-}
 
 /**
  * How far apart two HSMs may record one command, in either order, in µs. It allows for an error in
@@ -36,8 +26,6 @@ export class Copies {
   private readonly extractions = new RecentCommands(copyDelayUsecs);
   /** The insertions that have no matching extraction yet. */
   private readonly insertions = new RecentCommands(copyDelayUsecs);
-  /** By handle. */
-  private readonly copiedKeys = new Map<ExactNumber, CopiedKey>();
   /** See `HsmClocks.maxError`. */
   clockErrorUsecs = 0;
   /** See `ClusterRecord.isOutOfOrder`. */
@@ -107,29 +95,6 @@ export class Copies {
   addCreation(handle: ExactNumber, event: HsmEvent, deletions: Iterable<string>): void {
     const untilUsecs = this.isOutOfOrder ? event.timeUsecs - event.boot.aheadUsecs : Infinity;
     for (const opcode of deletions) this.commands.get(opcode)?.exclude(handle, event, untilUsecs);
-    this.copiedKeys.delete(handle);
-  }
-
-  /**
-   * Records a key's deletion on one HSM.
-   * @returns whether the log shows that the key was copied from or to this HSM, and every other that has deleted it
-   */
-  addDeletion(handle: ExactNumber, { timeUsecs, boot }: HsmEvent): boolean {
-    const key = this.copiedKeys.get(handle);
-    if (key === undefined) return false;
-    const time = timeUsecs - boot.aheadUsecs;
-    key.untilUsecs = Math.min(key.untilUsecs, time + copyDelayUsecs);
-    const isCopy = time <= key.untilUsecs && includes(key.hsms, boot.hsmNumber);
-    // Otherwise the handle has stood for two keys, and no later deletion is sure to be the copied one's.
-    if (!isCopy) this.copiedKeys.delete(handle);
-    return isCopy;
-  }
-
-  private addHolder(handle: ExactNumber, { boot: { hsmNumber: hsm } }: HsmEvent): void {
-    const key = this.copiedKeys.get(handle);
-    const others = key?.untilUsecs === Infinity ? key.hsms : undefined;
-    if (others === undefined || !includes(others, hsm))
-      this.copiedKeys.set(handle, { hsms: { hsm, others }, untilUsecs: Infinity });
   }
 
   /** Records that a key was extracted. Its insertion may seem earlier, if that HSM's clock is behind. */
@@ -140,14 +105,12 @@ export class Copies {
       this.add(insertion.event, event.ref);
     }
     this.extractions.add(handle, event, undefined);
-    this.addHolder(handle, event);
   }
 
   /** Records that a key was inserted, as a copy of its extraction from another HSM. */
   addInsertion(handle: ExactNumber, event: HsmEvent): void {
     const isExtracted = this.find(this.extractions, handle, event) !== undefined;
     this.pairAmong(isExtracted ? this.extractions : this.insertions, handle, event, undefined);
-    this.addHolder(handle, event);
   }
 
   /** Undefined if the event is not a copy. */

@@ -84,6 +84,11 @@ export class HsmEntry implements Hsm {
 
   constructor(readonly name: string) {}
 
+  /** The time of its previous event, by the cluster's clock. Unlike `lastUsecs`, it follows a clock that is set back. */
+  get reachedUsecs(): number {
+    return this.previous.timeUsecs - this.aheadUsecs;
+  }
+
   /** @param logins the number of logins in the cluster so far */
   addEvent({ ref, timeUsecs }: TimedEvent, logins: number): void {
     if (!Number.isFinite(timeUsecs)) return;

@@ -4,12 +4,12 @@ import { type EventRef, maxLateUsecs, type TimedEvent } from '../recordLog';
 import type { HsmClock } from './loginColumns';
 
 /** A linked list, which is cheaper to allocate than an array. */
-export interface HsmChain {
+interface HsmChain {
   readonly hsm: number;
   readonly others: HsmChain | undefined;
 }
 
-export function includes(chain: HsmChain | undefined, hsm: number): boolean {
+function includes(chain: HsmChain | undefined, hsm: number): boolean {
   let link = chain;
   while (link !== undefined && link.hsm !== hsm) link = link.others;
   return link !== undefined;

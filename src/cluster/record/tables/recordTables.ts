@@ -2,6 +2,7 @@ import { connectionOfSession } from '../../../log/event/sessionHandle';
 import { UserIds } from '../senders';
 import { Approvals } from './approvals';
 import type { Connection } from './connections';
+import { CopiedKeys } from './copiedKeys';
 import { Copies } from './copies';
 import { EventLists } from './eventLists';
 import type { HsmEntry, HsmGap } from './hsms';
@@ -23,6 +24,7 @@ export class RecordTables {
   readonly logins = new LoginTracker((connection, end) => this.keys.disconnect(connection, end));
   readonly approvals = new Approvals();
   readonly copies = new Copies();
+  readonly copiedKeys = new CopiedKeys();
   readonly events = new EventLists();
   /** Maps a command whose sender is hidden by a gap to the same command on an HSM that knows the sender. */
   readonly witnesses = new Map<EventRef, EventRef>();
