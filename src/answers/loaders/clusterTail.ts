@@ -29,7 +29,11 @@ export async function followCluster(
   { cluster, source, clock, isActive, readAtMs, onStatus, onEvents, signal }: FollowOptions,
 ): Promise<void> {
   const { viewer } = status;
-  const policy = new LivePolicy(clock, () => viewer.isViewed?.() === true && isActive());
+  const policy = new LivePolicy(
+    clock,
+    () => viewer.isViewed?.() === true && isActive(),
+    viewer.usedAtMs,
+  );
   const batches = tailEvents({
     source: source(),
     cluster,

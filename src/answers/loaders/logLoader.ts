@@ -45,6 +45,8 @@ export interface TailViewer {
   readonly isVisible: () => boolean;
   /** Whether its page is visible and still heard from. A remote host outlives a lost browser by hours. */
   readonly isViewed?: () => boolean;
+  /** When the user last worked in its page. Unix ms. */
+  readonly usedAtMs?: () => number;
   /** Whether it only counts the new events. */
   readonly isPaused?: () => boolean;
 }

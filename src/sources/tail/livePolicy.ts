@@ -15,10 +15,14 @@ export class LivePolicy {
   /** When the tail was last viewed, in Unix ms. */
   private seenAt: number;
 
-  /** @param isLookedAt whether the user may be viewing the tail now */
+  /**
+   * @param isLookedAt whether the user may be viewing the tail now
+   * @param usedAtMs when the user last worked in its page, Unix ms
+   */
   constructor(
     private readonly clock: Clock,
     private readonly isLookedAt: () => boolean,
+    private readonly usedAtMs = (): number => -Infinity,
   ) {
     this.seenAt = clock.nowMs();
   }
@@ -33,7 +37,7 @@ export class LivePolicy {
         liveCost(),
       );
     }
-    if (now - this.seenAt < idleTimeoutMs) return undefined;
+    if (now - Math.max(this.seenAt, this.usedAtMs()) < idleTimeoutMs) return undefined;
     return l10n.t('It goes live again when you view it. {0}', liveCost());
   }
 }

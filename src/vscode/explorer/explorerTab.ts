@@ -350,7 +350,7 @@ export class ExplorerTab implements vscode.Disposable {
 
   private receive(message: FromPage): void {
     const { model } = this;
-    if (message.type === 'echo' || message.type === 'ping') return;
+    if (message.type === 'echo' || message.type === 'ping' || message.type === 'activity') return;
     if (message.type === 'action' || message.type === 'live') this.host.onUserAction?.();
     if ('version' in message && message.version !== model.overview.version) return;
     switch (message.type) {

@@ -10,7 +10,7 @@ import type { Arrivals } from '../../answers/explorerModel/table/arrivals';
 import type { ExplorerDocument } from './explorerSource';
 import type { StreamScope } from '../../answers/explorerModel/streamScope';
 import { ArrivalTracker, listTimedRows } from '../../answers/loaders/arrivalTracker';
-import type { PageState } from '../../webview/explorer/messages';
+import type { FromPage, PageState } from '../../webview/explorer/messages';
 import { msToUsecs, secondMs } from '../../log/time/units';
 
 /** A page pings its host several times within this. */
@@ -30,6 +30,8 @@ export class LiveSwitch {
   private readonly viewer: TailViewer;
   /** When the page last sent a message. Unix ms. */
   private heardAtMs = -Infinity;
+  /** When the user last worked in the page. Unix ms. */
+  private usedAtMs = -Infinity;
   private readonly listening: vscode.Disposable;
   /** Speaks for the tab while that is hidden. */
   private readonly status = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left, 50);
@@ -43,12 +45,16 @@ export class LiveSwitch {
   ) {
     const { loading, nowMs } = document.source;
     this.loading = loading;
-    this.listening = panel.webview.onDidReceiveMessage(() => (this.heardAtMs = nowMs()));
+    this.listening = panel.webview.onDidReceiveMessage(({ type }: FromPage) => {
+      this.heardAtMs = nowMs();
+      if (type === 'activity') this.usedAtMs = nowMs();
+    });
     this.viewer = {
       wantsLive: () => this.mode === 'on',
       isPaused: () => this.mode === 'paused',
       isVisible: () => panel.visible,
       isViewed: () => panel.visible && nowMs() - this.heardAtMs < maxSilenceMs,
+      usedAtMs: () => this.usedAtMs,
     };
     this.status.name = l10n.t('CloudHSM: Live Events');
   }

@@ -99,6 +99,7 @@ export class TabLoading implements vscode.Disposable {
       wantsLive: () => [...audiences].some(({ wantsLive }) => wantsLive()),
       isVisible: () => [...audiences].some(({ isVisible }) => isVisible()),
       isViewed: () => [...audiences].some(({ isViewed }) => isViewed?.() === true),
+      usedAtMs: () => Math.max(...[...audiences].map(({ usedAtMs }) => usedAtMs?.() ?? -Infinity)),
       isPaused: () => [...audiences].every(({ isPaused }) => isPaused?.() === true),
     };
     this.error = undefined;

@@ -147,6 +147,8 @@ export interface PageState {
 
 export type FromPage =
   | { readonly type: 'ping' }
+  /** The user has pressed a key, clicked or turned the wheel. */
+  | { readonly type: 'activity' }
   | { readonly type: 'state'; readonly state: PageState }
   | { readonly type: 'echo' }
   | { readonly type: 'ready'; readonly state: PageState | undefined }

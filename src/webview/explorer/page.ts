@@ -29,6 +29,7 @@ import { Tabs } from './tabs';
 import tabsStyle from './tabs.css';
 import { TimeMenu } from './timeMenu';
 import { type LinkHost, renderRichText } from './richText';
+import { watchUserActivity } from './userActivity';
 import { withoutLastTerm } from '../../log/search/searchEdits';
 
 declare function acquireVsCodeApi(): {
@@ -423,6 +424,7 @@ function receive(message: ToPage): void {
     );
   } else page?.receive(message);
 }
+watchUserActivity(() => api.postMessage({ type: 'activity' }));
 watchHost(
   (ping) => api.postMessage(ping),
   (isSilent) => page?.showHostState(isSilent),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { ClusterLoader } from '../../../src/answers/loaders/clusterLoader';
-import { minuteMs } from '../../../src/log/time/units';
+import { minuteMs, secondMs } from '../../../src/log/time/units';
 import { systemClock } from '../../../src/sources/clock';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { clusterFromLogGroup } from '../../../src/sources/model/logGroup';
@@ -15,17 +15,19 @@ import { until } from '../openDocuments';
 
 const logGroup = '/aws/cloudhsm/cluster-abcdefghij2';
 
-describe('Live in a tab that VS Code reports as visible and active', () => {
+describe('Live in a tab that VS Code reports as visible', () => {
   const messages = new vscode.EventEmitter<unknown>();
   let endpoint: Endpoint;
   let loading: TabLoading;
   let live: LiveSwitch;
   let aheadMs: number;
+  let isWindowActive: boolean;
 
   beforeEach(async () => {
     endpoint = await startEndpoint();
     endpoint.store.seed(logGroup, labHsm(1), labEntries(Date.now() - minuteMs, 2));
     aheadMs = 0;
+    isWindowActive = true;
     const nowMs = (): number => Date.now() + aheadMs;
     const source = new CloudWatchSource({ name: 'a', region: 'us-east-1', endpoint: endpoint.url });
     const loader = new ClusterLoader({
@@ -34,7 +36,7 @@ describe('Live in a tab that VS Code reports as visible and active', () => {
       createFetcher: () => assert.fail('A tail needs no cache.'),
       memory: { get: () => ({}), update: () => undefined },
       clock: { ...systemClock, nowMs },
-      isActive: () => true,
+      isActive: () => isWindowActive,
     });
     loading = new TabLoading(loader, assert.ifError);
     const document = { uri: clusterUri('a', logGroup), source: { loading, nowMs } };
@@ -67,5 +69,48 @@ describe('Live in a tab that VS Code reports as visible and active', () => {
       messages.fire({ type: 'ping' });
       return endpoint.live.count === 1;
     });
+  });
+
+  /** Lets minutes pass in which the page pings and events arrive, and waits until the tail has seen that. */
+  async function passMinutes(minutes: number): Promise<void> {
+    aheadMs += minutes * minuteMs;
+    const count = (): number => loading.loaded.logs.reduce((sum, { log }) => sum + log.length, 0);
+    // The tail asks whether to stay live after it has passed on the first.
+    for (const sequence of [2, 3]) {
+      const before = count();
+      const entries = labEntries(Date.now() - sequence * secondMs, sequence + 1);
+      endpoint.store.seed(logGroup, labHsm(1), entries.slice(-1));
+      await until('an event has arrived', () => {
+        messages.fire({ type: 'ping' });
+        return count() > before;
+      });
+    }
+  }
+
+  it('stays live while the user works only in the page, polls 15 minutes later, and is live again after a click', async () => {
+    isWindowActive = false;
+    live.set('on');
+    await waitForBilledSessions(1);
+    await until('it is live', () => loading.loaded.tail?.way === 'live');
+    aheadMs += 10 * minuteMs;
+    messages.fire({ type: 'activity' });
+    await passMinutes(14);
+    assert.deepEqual([loading.loaded.tail?.way, endpoint.live.count], ['live', 1]);
+    aheadMs += minuteMs;
+    await until('it polls, although the page pings', () => {
+      messages.fire({ type: 'ping' });
+      return loading.loaded.tail?.way === 'polling' && endpoint.live.count === 0;
+    });
+    messages.fire({ type: 'activity' });
+    await waitForBilledSessions(1);
+  });
+
+  it('polls in a restored tab, whatever the user does in its page, until Live is switched on', async () => {
+    live.restore({ search: '', selected: undefined, top: undefined, isLive: true });
+    messages.fire({ type: 'activity' });
+    await until('it polls', () => loading.loaded.tail?.reason?.includes('restored') === true);
+    assert.equal(endpoint.live.count, 0);
+    live.set('on');
+    await waitForBilledSessions(1);
   });
 });

@@ -1,7 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { warningNote } from '../../../src/answers/explorerModel/pageNotes';
 import type { PageNote } from '../../../src/answers/explorerModel/viewModel';
 import { explorerStrings } from '../../../src/webview/explorer/explorerStrings';
@@ -10,6 +10,7 @@ import { incident } from '../../fixtures/explorerPages';
 import { type BarePageOptions, openBarePage } from '../../host/barePage';
 import { launchBrowser } from '../../host/browser';
 import { projectRoot } from '../../host/projectPaths';
+import { until } from '../../host/until';
 
 describe('the page of an interrupted explorer, in a browser of its own', () => {
   let browser: Browser;
@@ -42,6 +43,29 @@ describe('the page of an interrupted explorer, in a browser of its own', () => {
     assert.equal(await live.count(), 0);
     await view.send({ type: 'ping' });
     assert.deepEqual([await notice.count(), await live.count()], [0, 1]);
+  });
+
+  it('reports keys, clicks and the wheel as activity, even if a control stops them, but not its own scrolling', async () => {
+    const inputs = {
+      key: ({ keyboard }: Page) => keyboard.press('ArrowDown'),
+      click: ({ mouse }: Page) => mouse.click(500, 400),
+      wheel: async ({ mouse }: Page) => {
+        await mouse.move(500, 400);
+        await mouse.wheel(0, 100);
+      },
+    };
+    for (const [name, input] of Object.entries(inputs)) {
+      const view = await open('', { silentHost: 'No answer' });
+      const isActive = async () => (await view.sent()).some(({ type }) => type === 'activity');
+      await view.page.evaluate(`
+        for (const type of ['keydown', 'pointerdown', 'wheel'])
+          document.addEventListener(type, (event) => event.stopPropagation(), true);
+        for (const one of document.querySelectorAll('*')) one.dispatchEvent(new Event('scroll'));
+      `);
+      assert.equal(await isActive(), false);
+      await input(view.page);
+      await until(`a ${name} is reported`, isActive);
+    }
   });
 
   it('keeps the typed text while a busy host answers earlier keys, and then follows the host', async () => {
