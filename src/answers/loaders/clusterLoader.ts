@@ -99,7 +99,8 @@ export class ClusterLoader implements LogLoader {
    */
   private extent: 'allowance' | 'everything' | 'full' = 'allowance';
   private lookBack: LookBack | undefined;
-  private wholeSearch: Search | undefined;
+  /** The searches whose rest is to be read, each until its tab no longer wants it. */
+  private rests: { readonly search: Search; readonly outdated: AbortSignal | undefined }[] = [];
   private phase: ReadPhase = { name: 'idle' };
   private tailStatus: TailStatus | undefined;
 
@@ -136,7 +137,7 @@ export class ClusterLoader implements LogLoader {
     );
   }
 
-  request(action: LoadAction, search: Search): void {
+  request(action: LoadAction, search: Search, outdated?: AbortSignal): void {
     switch (action.kind) {
       case 'reload':
         this.refresh = 'due';
@@ -149,7 +150,7 @@ export class ClusterLoader implements LogLoader {
         this.extent = 'everything';
         break;
       case 'readRestOfSearch':
-        this.wholeSearch = search;
+        this.rests.push({ search, outdated });
         break;
       case 'readBefore':
         this.lookBack = planLookBack({ ...this.state, allowance: this.allowance }, action.eventMs);
@@ -206,7 +207,8 @@ export class ClusterLoader implements LogLoader {
     } catch (error) {
       if (error instanceof StreamFull) {
         this.extent = 'full';
-        this.lookBack = this.wholeSearch = undefined;
+        this.lookBack = undefined;
+        this.rests = [];
       }
       if (!signal.aborted && this.readAt === undefined) await this.readCached(search);
       throw error;
@@ -236,15 +238,19 @@ export class ClusterLoader implements LogLoader {
 
   private get state(): ReadingState {
     const { all, logs } = this.streams;
-    const { allowance, extent, lookBack, wholeSearch } = this;
+    const { allowance, extent, lookBack, wholeSearches } = this;
     return {
       streams: all,
       allowance: { allowance, everything: Infinity, full: 0 }[extent],
       lookBack,
-      wholeSearch,
+      wholeSearches,
       charactersIn: ({ streams, range }) =>
         streams.reduce((sum, { name }) => sum + logs.charactersIn(name, range), 0),
     };
+  }
+
+  private get wholeSearches(): readonly Search[] {
+    return this.rests.flatMap(({ search, outdated }) => (outdated?.aborted === true ? [] : search));
   }
 
   private get isStale(): boolean {
@@ -340,14 +346,16 @@ export class ClusterLoader implements LogLoader {
         );
       }
     }
-    this.lookBack = this.wholeSearch = undefined;
+    this.lookBack = undefined;
+    this.rests = [];
   }
 
   /** Reports, once, that the searched streams are fully read, so that an export can begin. */
   private async publishIfDone(search: Search, onRead: LoadListener): Promise<void> {
     if (this.phase.name === 'searchDone') return;
     if (nextSearchedPart(this.state, search) !== undefined) return;
-    const needsMore = this.wholeSearch?.text === search.text || this.searches.needs(search);
+    const needsMore =
+      this.wholeSearches.some(({ text }) => text === search.text) || this.searches.needs(search);
     if (needsMore && this.unread(toMsRange(search.time), search).length > 0) return;
     await this.streams.logs.index();
     this.phase = { name: 'searchDone', search: search.text };
@@ -380,7 +388,9 @@ export class ClusterLoader implements LogLoader {
     }));
     const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;
     const unread = this.unread().map(toUsecsRange);
-    return { ...indexed, logs, progressText, doneSearch, unread, tail: this.tailStatus?.state };
+    const streams = this.streams.all.map(({ stream }) => stream.name);
+    const tail = this.tailStatus?.state;
+    return { ...indexed, logs, streams, progressText, doneSearch, unread, tail };
   }
 
   private get progressMessage(): string {

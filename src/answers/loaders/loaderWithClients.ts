@@ -33,10 +33,10 @@ export class LoaderWithClients implements LogLoader {
     return this.hsms === undefined && this.whyNoHsms === undefined;
   }
 
-  request(action: LoadAction, search: Search): void {
+  request(action: LoadAction, search: Search, outdated?: AbortSignal): void {
     if (action.kind === 'reload') this.whyNoHsms = undefined;
     this.files.request(action, search);
-    this.cluster.request(action, search);
+    this.cluster.request(action, search, outdated);
   }
 
   notes(search: Search, isComplete?: boolean): readonly PageNote[] {

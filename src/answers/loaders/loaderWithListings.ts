@@ -49,8 +49,8 @@ export class LoaderWithListings implements LogLoader {
     return this.loader.read(search, this.wrapListener(onRead), signal);
   }
 
-  request(action: LoadAction, search: Search): void {
-    this.loader.request(action, search);
+  request(action: LoadAction, search: Search, outdated?: AbortSignal): void {
+    this.loader.request(action, search, outdated);
   }
 
   notes(search: Search, isComplete?: boolean): readonly PageNote[] {

@@ -25,6 +25,8 @@ export interface LoadedLogs extends ClientInput {
   readonly progressText: string;
   /** Times that were not read, oldest first. */
   readonly unread?: readonly UsecsRange[];
+  /** The names of a cluster's streams, including those of which nothing was read. */
+  readonly streams?: readonly string[];
   /** The search whose own streams are fully read, while other streams are still loading. */
   readonly doneSearch?: string | undefined;
   /** The state of the tail, while one runs. */
@@ -74,8 +76,11 @@ export interface LogLoader {
    * @param isComplete lists all notes, not only those that fit above the table
    */
   notes(search: Search, isComplete?: boolean): readonly PageNote[];
-  /** Records an action for the next `read`. */
-  request(action: LoadAction, search: Search): void;
+  /**
+   * Records an action for the next `read`.
+   * @param outdated ends the reading of a search's rest
+   */
+  request(action: LoadAction, search: Search, outdated?: AbortSignal): void;
 }
 
 /** Whether a text that was read for audit events is a client log instead. */

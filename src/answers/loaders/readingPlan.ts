@@ -32,23 +32,25 @@ export interface ReadingState {
   /** In characters. */
   readonly allowance: number;
   readonly lookBack?: LookBack | undefined;
-  /** A search whose times and streams are to be read in full. */
-  readonly wholeSearch?: Search | undefined;
+  /** The searches whose times and streams are to be read in full. */
+  readonly wholeSearches?: readonly Search[];
   readonly charactersIn: (part: StreamsRange) => number;
 }
 
 /**
  * The next range to read, newest first: the searched streams and times, then the other streams and times, which show
  * who was logged in. Each of these stages has the whole allowance. A look back goes before them all, and the rest of
- * `wholeSearch` follows the first, so that a later search gets its own times first.
+ * `wholeSearches` follows the first, so that a later search gets its own times first.
  */
 export function nextPart(state: ReadingState, search: Search): StreamsRange | undefined {
   const time = toMsRange(search.time);
-  const { lookBack, wholeSearch } = state;
+  const { lookBack, wholeSearches = [] } = state;
   return (
     (lookBack && nextPartWithin({ ...state, allowance: lookBack.allowance }, lookBack.range)) ??
     nextSearchedPart(state, search) ??
-    (wholeSearch && nextSearchedPart({ ...state, allowance: Infinity }, wholeSearch)) ??
+    wholeSearches
+      .flatMap((one) => nextSearchedPart({ ...state, allowance: Infinity }, one) ?? [])
+      .at(-1) ??
     nextPartWithin(state, time) ??
     nextPartWithin(state, allTime)
   );

@@ -4,6 +4,7 @@ import { inSlices, hostSlicing } from '../../log/collections/slices';
 import { explorerScheme } from '../addresses/schemes';
 import type { VisibleClientRows } from '../../answers/explorerModel/client/clientSelection';
 import { clientLineId, type ClientRow } from '../../answers/explorerModel/client/clientTimeline';
+import type { ReadAction } from '../../answers/explorerModel/explorerAction';
 import type { ExplorerState } from '../../answers/explorerModel/explorerFacts';
 import { ExplorerModel } from '../../answers/explorerModel/explorerModel';
 import { leavesScope, resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch';
@@ -11,6 +12,7 @@ import { withFixedTimes } from '../../log/search/searchText';
 import { needsLabels, type Search, usesField } from '../../log/search/search';
 import { usecsOfEventId } from '../../answers/explorerModel/columns/eventIds';
 import { searchAround } from '../../answers/explorerModel/surroundings';
+import { RestOfSearch } from '../../answers/loaders/restOfSearch';
 import { sameUri } from '../platform/openTexts';
 import type { SourceLog } from '../decodedText/sourceLogs';
 import { ChangedFile } from '../../sources/files/fileBytes';
@@ -70,6 +72,7 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly searches: TabSearches;
   private readonly notes: TabNotes;
   private readonly actions: TabActions;
+  private readonly restOfSearch = new RestOfSearch();
   private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
   private searchText: string;
   /** The state that the page last reported. A restored tab learns it only when its page has loaded. */
@@ -200,6 +203,7 @@ export class ExplorerTab implements vscode.Disposable {
     this.lifetime.abort();
     clearTimeout(this.debounce);
     this.loadAbort.abort();
+    this.restOfSearch.end();
     this.subscriptions.dispose();
   }
 
@@ -319,10 +323,8 @@ export class ExplorerTab implements vscode.Disposable {
     this.setSearch(isKept ? this.searchText : (search ?? this.searchText));
     if (event !== undefined) this.table.select(event);
     if (live !== undefined) this.live.set(live);
-    if (readAction?.kind === 'reload') this.document.source.requestRetries?.();
-    if (readAction !== undefined) this.loading.loader.request(readAction, this.search);
+    if (readAction !== undefined) this.requestRead(readAction);
     this.focus = focus ?? this.focus;
-    if (readAction !== undefined) this.notes.clear();
     if (isLinked === true && event !== undefined) {
       this.notes.linked = event;
       void this.loading.loadFor(
@@ -334,6 +336,15 @@ export class ExplorerTab implements vscode.Disposable {
     // The latest request is served first. Rows that loaded after a linked event would push it out of view.
     this.loadForSearch();
     this.scheduler.update();
+  }
+
+  private requestRead(action: ReadAction): void {
+    const { search } = this;
+    if (action.kind === 'reload') this.document.source.requestRetries?.();
+    const isRest = action.kind === 'readRestOfSearch';
+    const outdated = isRest ? this.restOfSearch.begin(search.text) : undefined;
+    this.loading.loader.request(action, search, outdated);
+    this.notes.clear();
   }
 
   /** Logs an error, and reloads a file that has changed. Its watcher may miss a rotation, and rows read from disk. */
@@ -475,7 +486,9 @@ export class ExplorerTab implements vscode.Disposable {
     clearTimeout(this.debounce);
     this.loadAbort.abort();
     this.loadAbort = new AbortController();
-    void this.loading.loadFor(this.search, this.loadAbort.signal, this.isShown);
+    const { search, loading, model } = this;
+    this.restOfSearch.update(search.text, model.searchClock, loading.loaded.streams ?? []);
+    void loading.loadFor(search, this.loadAbort.signal, this.isShown);
   }
 
   /** Puts a cluster's name in its tab's title. Older versions of VS Code ignore that. */

@@ -178,6 +178,23 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
     assert.deepEqual(tab.logs.unread(), []);
   });
 
+  it('stops reading the rest that one tab no longer wants, and goes on with those of others', async () => {
+    const days = ['04', '07', '10'].map(
+      (day) => `since:2026-03-${day} until:2026-03-${day}T23:59Z`,
+    );
+    const tabs = days.map((day) => {
+      const ending = new AbortController();
+      tab.logs.request({ kind: 'readRestOfSearch' }, toSearch(`cleanup ${day}`), ending.signal);
+      return ending;
+    });
+    tabs[1]!.abort();
+    await find('since:2026-03-13T10:00Z until:2026-03-13T11:00Z');
+    assert.deepEqual(
+      days.map((day) => notesOf(`cleanup ${day}`).join().startsWith('!Not read')),
+      [false, true, false],
+    );
+  });
+
   it('offers to search for a number as a key, and not for another key', async () => {
     const diagnosisOf = async (text: string): Promise<string> =>
       textOf((await find(text)).overview.diagnosis);
