@@ -19,6 +19,7 @@ export async function askCompanion(
   request:
     | { readonly settings: Settings }
     | { readonly closeAll: true }
+    | { readonly clockAheadMs: number }
     | { readonly restartHost: true },
 ): Promise<void> {
   const file = (name: string): string => path.join(settingsFile, '..', `companion-${name}`);

@@ -36,6 +36,8 @@ export interface ExplorerState extends LoadProgress {
   readonly arrivals?: Arrivals | undefined;
   /** The ids of the HSMs that CloudHSM lists for the cluster, once it has answered. */
   readonly currentHsms?: readonly string[] | undefined;
+  /** Whether the rows were read so long ago that they say nothing about the present. */
+  readonly isOld?: boolean;
   /** Extra columns after the built-in ones. */
   readonly columns?: readonly EventColumn[];
 }
@@ -88,11 +90,11 @@ export function findLastCredibleUsecs({
     .find(isDate);
 }
 
-/** Whether the logs reach up to the present: they come from a log group, and its newest part was read. */
+/** Whether the logs reach up to the present: they come from a log group, and its newest part was read lately. */
 export function findLogsEnd(facts: ExplorerFacts): Exclude<VerdictEnd, 'period'> {
-  const { canFetch, unread = [] } = facts.state;
+  const { canFetch, isOld, unread = [] } = facts.state;
   const [, last = 0] = findTimeEnds(facts) ?? [];
-  return canFetch && !unread.some(({ to }) => to > last) ? 'now' : 'log';
+  return canFetch && isOld !== true && !unread.some(({ to }) => to > last) ? 'now' : 'log';
 }
 
 /** The times that were not read of an HSM. A chosen stream is read further than the others. */

@@ -373,6 +373,16 @@ export class ExplorerModel {
     this.cachedSelections = [];
   }
 
+  /** Words the same rows again, for a new day or state. Repeating the search would move a time such as `since:1h`. */
+  *redraw(): Steps<void> {
+    this.setZone(this.facts.format.zone); // the views keep their texts for as long as the format
+    const { searchCount } = this;
+    const content = yield* buildOverview(this.facts, this.table.selection);
+    if (searchCount !== this.searchCount) return; // a search has done it
+    this.table = this.buildTable(this.table.selection, this.table.order, this.table.open);
+    this.current = this.withLayout(content);
+  }
+
   sort(order: Overview['order']): Overview {
     const { selection, open } = this.table;
     this.cachedSelections = [];

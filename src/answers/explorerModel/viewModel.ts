@@ -63,6 +63,8 @@ export interface PageNote {
   readonly isBrief?: boolean;
   /** Whether a full line may cut it short. Never a warning or a caveat. */
   readonly mayBeCut?: boolean;
+  /** Whether a small window keeps it, as it does a warning. */
+  readonly isAlwaysShown?: boolean;
   /** Whether the Findings view says this itself, in place of the coverage line. */
   readonly isOnFindings?: boolean;
   /** For the tooltip. */

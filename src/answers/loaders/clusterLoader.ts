@@ -23,7 +23,14 @@ import {
 } from './clusterNotes';
 import { type ClusterAccess, ClusterStreams, type FetchContext } from './clusterStreams';
 import { followCluster } from './clusterTail';
-import type { LoadAction, LoadedLogs, LoadListener, LogLoader, TailViewer } from './logLoader';
+import type {
+  LoadAction,
+  LoadedLogs,
+  LoadListener,
+  LogLoader,
+  ReadTime,
+  TailViewer,
+} from './logLoader';
 import {
   charactersRead,
   selectStreams,
@@ -82,10 +89,10 @@ export class ClusterLoader implements LogLoader {
   readonly canFetch = true;
   private readonly streams: ClusterStreams;
   private readonly searches: UnreadSearches;
-  /** When new events were last looked for, by the service's clock. Unix ms. */
-  private askedAt: number | undefined;
-  /** The last `askedAt` for which every stream has answered. */
-  private readAt: number | undefined;
+  /** When new events were last looked for. */
+  private askedAt: ReadTime | undefined;
+  /** The last `askedAt` for which every stream has answered, or the last poll of a tail that has ended. */
+  private readAt: ReadTime | undefined;
   private allowance: number;
   private readonly gaps: GapRange[] = [];
   /** Whether the last read looked for the events of a gap, and CloudWatch had none. */
@@ -109,6 +116,11 @@ export class ClusterLoader implements LogLoader {
     this.allowance = allowance;
     this.streams = new ClusterStreams(host);
     this.searches = new UnreadSearches(host, this.streams, asked);
+  }
+
+  /** The last successful read or poll. A tail alone does not count, because it lacks what came before it. */
+  get lastRead(): ReadTime | undefined {
+    return this.readAt && laterOf(this.readAt, this.tailStatus?.lastPoll);
   }
 
   /** The parts of a range that were not read: of the streams that a search shows, or of any. */
@@ -194,7 +206,7 @@ export class ClusterLoader implements LogLoader {
       await Promise.all([this.preview(search, onRead, signal), this.list(signal)]);
       const fetcher = await host.createFetcher();
       const context = { fetcher, signal, onProgress, isThorough: this.lateEvents === 'everywhere' };
-      if (this.isStale) this.beginRefresh(this.toServiceTime(begun));
+      if (this.isStale) this.beginRefresh(begun);
       const isRefreshing = this.refresh === 'fetching';
       for (const { hsm, ...range } of [...this.gaps]) {
         if (!(await streams.readGap(hsm, range, context))) this.isGapEmpty = true;
@@ -221,16 +233,18 @@ export class ClusterLoader implements LogLoader {
   async follow(viewer: TailViewer, onRead: LoadListener, signal: AbortSignal): Promise<void> {
     // Reload too: a tail misses late events that arrived before it started.
     this.refresh = 'due';
-    const status = (this.tailStatus = { viewer });
+    const status: TailStatus = { viewer };
+    this.tailStatus = status;
     try {
       await followCluster(this.streams.logs, status, {
         ...this.host,
-        readAtMs: this.readAt,
+        readAtMs: this.readAt?.serviceMs,
         onStatus: () => onRead(this.snapshot()),
         onEvents: () => this.publish(onRead),
         signal,
       });
     } finally {
+      this.readAt &&= laterOf(this.readAt, status.lastPoll);
       if (this.tailStatus === status) this.tailStatus = undefined;
       onRead(this.snapshot());
     }
@@ -254,7 +268,8 @@ export class ClusterLoader implements LogLoader {
   }
 
   private get isStale(): boolean {
-    const { askedAt = 0, tailStatus, host } = this;
+    const { tailStatus, host } = this;
+    const askedAt = this.askedAt?.serviceMs ?? 0;
     return (
       this.refresh === 'due' ||
       (tailStatus === undefined && this.toServiceTime(host.clock.nowMs()) - askedAt > freshMs)
@@ -273,10 +288,10 @@ export class ClusterLoader implements LogLoader {
   /** A refresh that is due covers all times. One that only the clock has caused covers the recent ones. */
   private beginRefresh(nowMs: number): void {
     const isDue = this.refresh === 'due';
-    this.streams.markOutdated(isDue ? 0 : (this.askedAt ?? 0));
+    this.streams.markOutdated(isDue ? 0 : (this.askedAt?.serviceMs ?? 0));
     if (isDue) this.searches.markOutdated();
     this.refresh = 'fetching';
-    this.askedAt = nowMs;
+    this.askedAt = { serviceMs: this.toServiceTime(nowMs), localMs: nowMs };
   }
 
   private endRefresh(): void {
@@ -338,7 +353,8 @@ export class ClusterLoader implements LogLoader {
       const slice = slices.next(part);
       if (await this.streams.read(slice, context)) {
         slices.grow(this.state.charactersIn({ ...slice, streams: all }), this.allowance);
-        if (this.streams.isUpToDate) this.readAt = this.askedAt;
+        if (this.streams.isUpToDate)
+          this.readAt = this.askedAt && laterOf(this.askedAt, this.readAt);
         if (await this.streams.logs.index()) onRead(this.snapshot());
       } else if (!slices.shrink()) {
         throw new HumanError(
@@ -379,7 +395,7 @@ export class ClusterLoader implements LogLoader {
     const readAtMs =
       this.host.source().settings === undefined
         ? undefined
-        : (this.tailStatus?.readAtMs ?? this.readAt);
+        : (this.tailStatus?.readAtMs ?? this.readAt?.serviceMs);
     const logs = indexed.logs.map((log) => ({
       ...withListings(log, this.host.listings ?? []),
       readAtMs,
@@ -396,6 +412,10 @@ export class ClusterLoader implements LogLoader {
   private get progressMessage(): string {
     if (this.streams.isFromCache) return l10n.t('As fetched earlier');
     if (this.readAt === undefined || this.tailStatus !== undefined) return '';
-    return l10n.t('Read up to {0}', new Date(this.readAt).toISOString().slice(11, 19));
+    return l10n.t('Read up to {0}', new Date(this.readAt.serviceMs).toISOString().slice(11, 19));
   }
+}
+
+function laterOf(one: ReadTime, other: ReadTime | undefined): ReadTime {
+  return other !== undefined && other.localMs > one.localMs ? other : one;
 }

@@ -10,7 +10,7 @@ import type { TailState } from '../../sources/tail/tail';
 import { endOfTimeMs, formatMoreParts } from '../../sources/model/timeRange';
 import { type MsRange, msToUsecs } from '../../log/time/units';
 import type { ClusterStreams } from './clusterStreams';
-import type { TailViewer } from './logLoader';
+import type { ReadTime, TailViewer } from './logLoader';
 
 /** The status of a running tail. */
 export interface TailStatus {
@@ -18,6 +18,8 @@ export interface TailStatus {
   state?: TailState;
   /** When the tail was last reported to have caught up, by CloudWatch's clock. Unix ms. */
   readAtMs?: number;
+  /** When it last caught up, which is more often than it is reported. */
+  lastPoll?: ReadTime;
   /** The number of late events and the time of the last, Unix ms. They sort among older rows and are easy to miss. */
   late?: { readonly count: number; readonly lastMs: number };
 }

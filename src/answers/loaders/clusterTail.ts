@@ -51,6 +51,7 @@ export async function followCluster(
     // Report the time even without events, so that the rules can notice a silent HSM.
     onCurrent: () => {
       const now = clock.nowMs() + (source().clockAhead ?? 0);
+      status.lastPoll = { serviceMs: now, localMs: clock.nowMs() };
       if (now - (status.readAtMs ?? readAtMs ?? now) < recheckMs) return;
       status.readAtMs = now;
       onStatus();

@@ -14,6 +14,13 @@ export interface LoadedLog extends NamedLog {
   readonly origin: string;
 }
 
+/** A moment up to which a cluster's events were complete, by two clocks that may differ. Unix ms. */
+export interface ReadTime {
+  /** By CloudWatch's clock, which dates the events. */
+  readonly serviceMs: number;
+  readonly localMs: number;
+}
+
 /** The logs read so far. */
 export interface LoadedLogs extends ClientInput {
   readonly logs: readonly LoadedLog[];

@@ -31,7 +31,7 @@ import { LoaderWithListings } from '../../answers/loaders/loaderWithListings';
 import type { AddedListings } from '../listings/addedListings';
 import { PinnedConnection } from '../platform/pinnedConnection';
 import { TabLoading } from './tabLoading';
-import type { LoadedLog, LogLoader } from '../../answers/loaders/logLoader';
+import type { LoadedLog, LogLoader, ReadTime } from '../../answers/loaders/logLoader';
 import { WatchedSafety } from './watchedSafety';
 import type { FileInput } from '../../answers/loaders/fileReading';
 import type { ConnectionRetries } from '../platform/connectionRetries';
@@ -47,6 +47,8 @@ export interface ExplorerSource {
   readonly safety?: WatchedSafety;
   /** Only for a cluster. */
   readonly connection?: PinnedConnection;
+  /** Only for a cluster, and not the sample: its last successful read or poll. */
+  readonly lastRead?: () => ReadTime | undefined;
   /** Only for a cluster: its name and region in the connection that its events came from. */
   readonly identify?: () => ClusterIdentity | undefined;
   /** Only for a cluster: asks CloudHSM for its current HSMs, and remembers its name. */
@@ -161,6 +163,7 @@ async function openClusterSource(
     requestRetries: () => host.retries.request(connection),
     loading,
     connection: pinned,
+    lastRead: () => (connection === sampleConnectionName ? undefined : loader.lastRead),
     safety,
     identify,
     listHsms,

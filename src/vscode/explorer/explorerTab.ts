@@ -36,6 +36,7 @@ import { expectEchoes } from '../ui/pageEcho';
 import { zoneKey } from '../ui/panelPage';
 import { renderTableText } from './tableText';
 import { TabActions } from './tabActions';
+import { TabClock } from './tabClock';
 import { TabNotes } from './tabNotes';
 import { TabSearches } from './tabSearches';
 import { TabTable } from './tabTable';
@@ -72,6 +73,7 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly searches: TabSearches;
   private readonly notes: TabNotes;
   private readonly actions: TabActions;
+  private readonly clock: TabClock;
   private readonly restOfSearch = new RestOfSearch();
   private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
   private searchText: string;
@@ -114,6 +116,7 @@ export class ExplorerTab implements vscode.Disposable {
       unread: live.logs.unread ?? [],
       live: live.state,
       arrivals: live.arrivals,
+      isOld: this.clock.isOld,
       currentHsms: this.currentHsms,
       columns: addedColumns(host.columns.value),
     });
@@ -135,6 +138,13 @@ export class ExplorerTab implements vscode.Disposable {
       anchors: () => this.table.anchors,
       changed: () => this.show(),
       logError: (error) => this.fail(error),
+    });
+    this.clock = new TabClock(this.model, {
+      lastRead: () => live.lastRead,
+      redraw: (steps) => {
+        const redrawn = this.scheduler.ask(steps).then(() => this.show());
+        redrawn.catch((error: unknown) => this.fail(error));
+      },
     });
     const context: TabContext = {
       model: this.model,
@@ -361,6 +371,7 @@ export class ExplorerTab implements vscode.Disposable {
 
   private receive(message: FromPage): void {
     const { model } = this;
+    this.clock.check();
     if (message.type === 'echo' || message.type === 'ping' || message.type === 'activity') return;
     if (message.type === 'action' || message.type === 'live') this.host.onUserAction?.();
     if ('version' in message && message.version !== model.overview.version) return;
@@ -512,6 +523,7 @@ export class ExplorerTab implements vscode.Disposable {
     const isSettled =
       !loading.isReading && loading.error === undefined && this.scheduler.appliedLogs === live.logs;
     const notes = [
+      ...this.clock.notes(live.state !== 'paused' && loading.error === undefined),
       ...loading.loader.notes(this.search),
       ...live.notes,
       ...(document.source.safety?.notes ?? []),

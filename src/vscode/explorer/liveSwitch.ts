@@ -5,7 +5,7 @@ import type { Overview, PageNote } from '../../answers/explorerModel/viewModel';
 import { tabName, baseName } from '../addresses/tabName';
 import { describeLive, type LiveMode } from './liveStatus';
 import type { TabLoading } from './tabLoading';
-import type { LoadedLogs, TailViewer } from '../../answers/loaders/logLoader';
+import type { LoadedLogs, ReadTime, TailViewer } from '../../answers/loaders/logLoader';
 import type { Arrivals } from '../../answers/explorerModel/table/arrivals';
 import type { ExplorerDocument } from './explorerSource';
 import type { StreamScope } from '../../answers/explorerModel/streamScope';
@@ -16,13 +16,19 @@ import { msToUsecs, secondMs } from '../../log/time/units';
 /** A page pings its host several times within this. */
 const maxSilenceMs = 5 * secondMs;
 
+interface ShownLogs {
+  readonly logs: LoadedLogs;
+  readonly lastRead: ReadTime | undefined;
+}
+
 /**
  * Controls whether a tab shows new events. While paused, the rows do not change, and it polls to
  * count the events that wait.
  */
 export class LiveSwitch {
   mode: LiveMode = 'off';
-  private frozen: LoadedLogs | undefined;
+  /** What the tab showed when it was paused. */
+  private frozen: ShownLogs | undefined;
   private tracker: ArrivalTracker | undefined;
   /** The state that the context key was set to since the tab became active. */
   private contextKeyState: Overview['live'] | undefined;
@@ -68,7 +74,17 @@ export class LiveSwitch {
 
   /** The logs that the tab shows. */
   get logs(): LoadedLogs {
-    return (this.state === 'paused' ? this.frozen : undefined) ?? this.loading.loaded;
+    return this.shown.logs;
+  }
+
+  /** When those logs were last known to be complete. */
+  get lastRead(): ReadTime | undefined {
+    return this.shown.lastRead;
+  }
+
+  private get shown(): ShownLogs {
+    if (this.state === 'paused' && this.frozen !== undefined) return this.frozen;
+    return { logs: this.loading.loaded, lastRead: this.document.source.lastRead?.() };
   }
 
   /** While paused, the time of the last event shown, Unix µs; otherwise Infinity. */
@@ -94,7 +110,7 @@ export class LiveSwitch {
     if (this.loading.isSuspended && this.mode === 'on') this.mode = 'restored';
     // A restored pause has no rows to hold until they have loaded.
     if (this.state === 'paused' && this.frozen === undefined && this.isLoaded())
-      this.frozen = this.loading.loaded;
+      this.frozen = this.shown;
   }
 
   get notes(): readonly PageNote[] {
@@ -168,7 +184,7 @@ export class LiveSwitch {
       );
       this.update();
     }
-    if (mode !== this.mode) this.frozen = mode === 'paused' ? this.logs : undefined;
+    if (mode !== this.mode) this.frozen = mode === 'paused' ? this.shown : undefined;
     this.mode = mode;
     if (mode === 'off') this.loading.unfollow(this.viewer);
     else this.loading.follow(this.viewer);

@@ -34,6 +34,7 @@ export class CoverageLine {
   private renderItem(note: PageNote): HTMLElement {
     const attributes = {
       ...(note.isWarning && { class: 'isWarning' }),
+      ...(note.isAlwaysShown && { 'data-always': '' }),
       ...(note.isOnFindings && { 'data-findings': '' }),
       ...(note.title !== undefined && { title: note.title }),
     };

@@ -31,19 +31,28 @@ async function closeAll() {
     await vscode.commands.executeCommand('workbench.action.clearEditorHistoryWithoutConfirm');
 }
 
+const realNow = Date.now;
+
 /** Answers the requests of test/window/companionRequest.ts. */
 module.exports.activate = ({ globalStorageUri }) => {
   const file = (name) => path.join(globalStorageUri.fsPath, '../..', `companion-${name}`);
   setInterval(() => {
     if (!existsSync(file('request'))) return;
-    const { settings, restartHost } = JSON.parse(readFileSync(file('request'), 'utf8'));
+    const {
+      settings,
+      closeAll: closesAll,
+      restartHost,
+      clockAheadMs,
+    } = JSON.parse(readFileSync(file('request'), 'utf8'));
     if (restartHost) {
       // A served VS Code has no command for this, but restarts a host that ends. The next host answers.
       writeFileSync(file('request'), JSON.stringify({ settings: {} }));
       process.kill(process.pid, 'SIGKILL');
     }
     rmSync(file('request'));
-    (settings ? changeSettings(settings) : closeAll()).then(
+    // All extensions of a host share its `Date`.
+    if (clockAheadMs !== undefined) Date.now = () => realNow() + clockAheadMs;
+    (closesAll ? closeAll() : changeSettings(settings ?? {})).then(
       () => writeFileSync(file('answer'), 'done\n'),
       (error) => writeFileSync(file('answer'), `${error}\n`),
     );

@@ -88,7 +88,8 @@ export function describeCoverage(
     count: formatCount(facts, eventCount, clientRowCount),
     shown: eventCount + clientRowCount,
     notes,
-    progressText: reading.progressText,
+    // A note has the time of old rows, with its date.
+    progressText: reading.isOld === true && !reading.isReading ? '' : reading.progressText,
     isReading: reading.isReading,
   };
 }

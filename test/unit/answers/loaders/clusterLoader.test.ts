@@ -315,6 +315,29 @@ describe('the logs of a cluster in the explorer', () => {
       stopping.signal,
     );
   });
+
+  it('are dated by the last successful read or poll, also after Live has failed @slow', async () => {
+    const source = new OneHsm(stored);
+    const startMs = Date.now();
+    let now = startMs;
+    const logs = createLoader(source, { clock: { ...systemClock, nowMs: () => now } });
+    await read(logs);
+    assert.deepEqual(logs.lastRead, { serviceMs: startMs, localMs: startMs });
+    now += 3_600_000;
+    const polledMs = now;
+    const following = logs.follow(
+      { wantsLive: () => true, isVisible: () => true },
+      () => {
+        if (logs.lastRead?.localMs !== polledMs || source.failure !== undefined) return;
+        source.failure = new HumanError('Refused.');
+        now += 3_600_000;
+      },
+      signal,
+    );
+    await assert.rejects(following, /Refused/);
+    await assert.rejects(read(logs), /Refused/);
+    assert.equal(logs.lastRead.localMs, polledMs);
+  });
 });
 
 describe('the notes on a tail', () => {

@@ -1,0 +1,51 @@
+import * as assert from 'node:assert/strict';
+import { dayMs, hourMs } from '../../../src/log/time/units';
+import { askCompanion } from '../companionRequest';
+import { takePicture } from '../pictures';
+import { labCluster, TabLab } from './tabLab';
+
+describe('an explorer that stays open for days', () => {
+  const lab = new TabLab();
+  const { window, explorer } = lab;
+  const setClockAhead = (clockAheadMs: number): Promise<void> =>
+    askCompanion(window().settingsFile, { clockAheadMs });
+
+  it('dates its rows in every view without a request, until they are reloaded, and again when paused', async () => {
+    const note = explorer.page.getByText(/^Read up to \w+ \d+, \d{4}, \d\d:\d\d UTC\./);
+    const recentDay = explorer.page.locator('.row.day', { hasText: /today|yesterday/ });
+    const fetches = (): number =>
+      lab.endpoint.requests.filter(({ operation }) => operation.endsWith('LogEvents')).length;
+    await lab.showStreams();
+    await explorer.open(labCluster);
+    await explorer.waitForCoverage(/^16 events.*None missing/);
+    await recentDay.first().waitFor();
+    try {
+      const before = fetches();
+      await setClockAhead(2 * dayMs);
+      await note.waitFor();
+      await recentDay.first().waitFor({ state: 'detached' });
+      await takePicture(window(), 'explorer-old-rows');
+      for (const name of [/^Findings/, /^Users/, /^Keys/, /^Events/]) {
+        await explorer.page.getByRole('tab', { name }).click();
+        assert.ok(await note.isVisible(), String(name));
+      }
+      assert.equal(fetches(), before);
+
+      lab.deliver(1, 2);
+      await note.getByRole('button', { name: 'Reload Events' }).click();
+      await explorer.waitForCoverage(/^18 events(?!.*Later events)/);
+
+      await explorer.page.getByRole('button', { name: 'Live' }).click();
+      await lab.waitForBilledSessions(1);
+      await window().runCommand('CloudHSM: Pause Live Events');
+      await explorer.waitForCoverage(/Paused/);
+      await setClockAhead(2 * dayMs + hourMs);
+      await note.waitFor();
+      await takePicture(window(), 'explorer-old-pause');
+      await explorer.page.getByRole('button', { name: 'Resume' }).click();
+      await note.waitFor({ state: 'detached' });
+    } finally {
+      await setClockAhead(0);
+    }
+  });
+});
