@@ -1,5 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import * as vscode from 'vscode';
+import {
+  loadClientLogs,
+  loadColours,
+  loadEmbeddedHover,
+  loadLanguageFeatures,
+  loadWorkbench,
+} from './bundles';
 import { ConfigValue } from './platform/configValue';
 import { type VirtualFileSource, ReadonlyFiles } from './files/readonlyFiles';
 import {
@@ -32,20 +39,22 @@ import type { ExplorerDocument } from './explorer/explorerSource';
 import { lazy, nextTurn } from './platform/lazy';
 import { registerServers, trackSharing } from './assistants/serverProvider';
 import { LazyTree } from './tree/lazyTree';
+import type { TreeNode } from './tree/nodes';
 import { waitForSelectedRow } from './tree/selectedRow';
 import { formatErrorForLog } from '../sources/errorText';
-import type { Workbench } from './workbench';
+import type { Subscriptions, Workbench } from './workbench';
 import { onEachDocument } from './platform/openTexts';
 import type { CommandId } from './platform/commandIds';
 
 /** The part of package.json that is read here. */
 interface Manifest {
-  readonly version: string;
   readonly contributes: {
     readonly commands: readonly { readonly command: CommandId }[];
     readonly menus: { readonly 'view/title': readonly { readonly command: CommandId }[] };
   };
 }
+
+type LogError = (error: unknown) => void;
 
 /** Module state, because VS Code passes no context to `deactivate`. */
 let onDeactivate = (): Promise<void> => Promise.resolve();
@@ -56,109 +65,72 @@ export function deactivate(): Promise<void> {
 }
 
 /**
- * Registers proxies that load their bundles on first use: `workbench.ts` for the sidebar, files and
- * commands, `languageFeatures.ts` for editor features. Keep this file's static imports light: every window
- * activates the extension, because logs are recognised by content, any extension may claim their files,
- * and a `.gz` has no language.
+ * Registers proxies that load their bundles on first use (`bundles.ts`). Keep this file's static
+ * imports light: every window activates the extension, because logs are recognised by content, any
+ * extension may claim their files, and a `.gz` has no language.
  *
  * Takes two event loop turns, so as not to block typing or other extensions: first what an open log
  * needs, then virtual files and commands. VS Code awaits the result before using those.
  */
-export async function activate({
-  subscriptions,
-  extension,
-  workspaceState,
-  globalState,
-  globalStorageUri,
-  extensionUri,
-}: vscode.ExtensionContext): Promise<void> {
+export async function activate(context: vscode.ExtensionContext): Promise<void> {
+  const { subscriptions, workspaceState: state } = context;
   // Scheduled first, so that it runs before any bundle loads.
   const secondTurn = nextTurn();
   if (vscode.l10n.bundle !== undefined) l10n.config({ contents: vscode.l10n.bundle });
   const log = vscode.window.createOutputChannel('CloudHSM', { log: true });
-  const logError = (error: unknown): void => log.error(formatErrorForLog(error));
-
+  const logError: LogError = (error) => log.error(formatErrorForLog(error));
   const sharing = new vscode.EventEmitter<void>();
   const workbench = lazy(async () => {
-    await nextTurn();
-    // Compiling all bundles in one turn would block for longer than a frame.
-    await import(/* webpackChunkName: "log" */ '../log/table/auditLog.js');
-    await nextTurn();
-    const { openWorkbench } = await import(/* webpackChunkName: "workbench" */ './workbench.js');
-    const { overrideSaveAs } = await import(
-      /* webpackChunkName: "workbench" */ './files/saveAsOverride.js'
-    );
-    await nextTurn();
-    const opened = openWorkbench({
-      log,
-      extensionUri,
-      logError,
-      state: workspaceState,
-      globalState,
-      storage: globalStorageUri,
-      version: (extension.packageJSON as Manifest).version,
-      id: extension.id,
-      onSharingChanged: () => sharing.fire(),
-    });
-    subscriptions.push(
-      opened,
-      overrideSaveAs((uri) => opened.run('saveAs', [uri]), logError),
-    );
+    const opened = await loadWorkbench(context, log, logError, sharing);
     onDeactivate = () => opened.shutDown();
     return opened;
   });
-  const loadLanguageFeatures = lazy(async () => {
-    const loaded = await workbench();
-    await nextTurn();
-    const { registerLanguageFeatures } = await import(
-      /* webpackChunkName: "language" */ './languageFeatures.js'
-    );
-    await nextTurn();
-    subscriptions.push(registerLanguageFeatures(loaded));
-  });
-
-  const loadClientLogs = lazy(async () => {
-    await nextTurn();
-    const { registerClientLanguage } = await import(
-      /* webpackChunkName: "client" */ './clientLogs/clientLanguage.js'
-    );
-    const { isUnwritable, listClusters } = await import(
-      /* webpackChunkName: "client" */ '../sources/clusterHealth/clientSetup.js'
-    );
-    const clusters = async () => listClusters((await workbench()).connections);
-    subscriptions.push(registerClientLanguage({ clusters, isUnwritable }, logError));
-  });
 
   const enabled = new ConfigValue('detectLogFiles', true);
-  const foreignHover = new ForeignDocumentHover(enabled, async (piece) => {
-    const { locale } = await workbench();
-    const { buildEmbeddedHover } = await import(
-      /* webpackChunkName: "language" */ './hovers/embeddedHover.js'
-    );
-    return buildEmbeddedHover(piece, locale);
-  });
-  const loadColours = lazy(async () => {
-    await workbench(); // loads the shared code over several turns
-    const { EmbeddedColours } = await import(
-      /* webpackChunkName: "language" */ './editor/colours/embeddedColours.js'
-    );
-    const loaded = new EmbeddedColours();
-    subscriptions.push(loaded);
-    return loaded;
-  });
+  const foreignHover = new ForeignDocumentHover(enabled, (piece) =>
+    loadEmbeddedHover(workbench, piece),
+  );
   const onEvents = (uri: vscode.Uri): void => foreignHover.add(uri);
+  const view = registerSidebar(workbench, subscriptions, logError);
+  subscriptions.push(
+    log,
+    watchLanguages(workbench, subscriptions, logError),
+    new LanguageDetection({ enabled, state, onEvents, logError }),
+  );
 
-  const loadFor = (languages: vscode.DocumentSelector, load: () => Promise<void>) =>
-    onEachDocument((document) => {
-      if (vscode.languages.match(languages, document) > 0) load().catch(logError);
-    });
+  await secondTurn;
+  const colours = lazy(() => loadColours(workbench, subscriptions));
+  subscriptions.push(
+    registerVirtualFiles(workbench, logError),
+    foreignHover.register(),
+    watchVisibleEvents(enabled, colours, logError),
+    watchLargeTabs(async (uri, head) => {
+      if (enabled.valueFor(uri) || uri.path.endsWith('.hsmaudit'))
+        await (await workbench()).run('offerExplorer', [uri, head, onEvents]);
+    }, logError),
+    sharing,
+    trackSharing(state, sharing.event),
+    registerServers(state, sharing.event, async () =>
+      (await workbench()).assistants.buildLaunches(),
+    ),
+    registerPages(workbench),
+    registerLinks(workbench),
+    registerRowClick(workbench, view),
+    ...registerCommands(workbench, context.extension.packageJSON as Manifest),
+  );
+}
+
+function registerSidebar(
+  workbench: () => Promise<Workbench>,
+  subscriptions: Subscriptions,
+  logError: LogError,
+): vscode.TreeView<TreeNode> {
   const tree = new LazyTree(async () => (await workbench()).tree);
   const view = vscode.window.createTreeView('cloudhsm.clusters', {
     treeDataProvider: tree,
     canSelectMany: true,
   });
   subscriptions.push(
-    log,
     tree,
     view,
     view.onDidChangeSelection(({ selection }) => void tree.select(selection[0]).catch(logError)),
@@ -168,15 +140,36 @@ export async function activate({
     view.onDidCollapseElement(
       ({ element }) => void tree.trackExpansion(element, false).catch(logError),
     ),
+  );
+  return view;
+}
+
+/** Loads the editor features of a language when its first document opens. */
+function watchLanguages(
+  workbench: () => Promise<Workbench>,
+  subscriptions: Subscriptions,
+  logError: LogError,
+): vscode.Disposable {
+  const loadFor = (languages: vscode.DocumentSelector, load: () => Promise<void>) =>
+    onEachDocument((document) => {
+      if (vscode.languages.match(languages, document) > 0) load().catch(logError);
+    });
+  return vscode.Disposable.from(
     loadFor(
       [auditLanguage, decodedLanguage, trailLanguage, insightsLanguage, resultLanguage],
-      loadLanguageFeatures,
+      lazy(() => loadLanguageFeatures(workbench, subscriptions)),
     ),
-    loadFor([clientLanguage, clientConfiguration], loadClientLogs),
-    new LanguageDetection({ enabled, state: workspaceState, onEvents, logError }),
+    loadFor(
+      [clientLanguage, clientConfiguration],
+      lazy(() => loadClientLogs(workbench, subscriptions, logError)),
+    ),
   );
+}
 
-  await secondTurn;
+function registerVirtualFiles(
+  workbench: () => Promise<Workbench>,
+  logError: LogError,
+): vscode.Disposable {
   /** @param readonlyMessage the read-only message; defaults to VS Code's own */
   const registerFiles = (
     scheme: string,
@@ -191,7 +184,7 @@ export async function activate({
       }),
     );
   };
-  subscriptions.push(
+  return vscode.Disposable.from(
     registerFiles(
       streamScheme,
       (loaded) => loaded.streams,
@@ -216,44 +209,7 @@ export async function activate({
       (loaded) => loaded.results,
       vscode.l10n.t('A query result is read-only. Save As makes a copy.'),
     ),
-    foreignHover.register(),
-    watchVisibleEvents(enabled, loadColours, logError),
-    watchLargeTabs(async (uri, head) => {
-      if (enabled.valueFor(uri) || uri.path.endsWith('.hsmaudit'))
-        await (await workbench()).run('offerExplorer', [uri, head, onEvents]);
-    }, logError),
-    sharing,
-    trackSharing(workspaceState, sharing.event),
-    registerServers(workspaceState, sharing.event, async () =>
-      (await workbench()).assistants.buildLaunches(),
-    ),
   );
-
-  subscriptions.push(
-    registerPages(workbench),
-    vscode.window.registerUriHandler({
-      handleUri: async (uri) => {
-        await (await workbench()).run('openLink', [uri]);
-      },
-    }),
-    vscode.commands.registerCommand(exploreSelected, async () => {
-      const row = await waitForSelectedRow(view);
-      return row === undefined
-        ? warnOfLostRow()
-        : (await workbench()).run('cloudhsm.explore', [row]);
-    }),
-  );
-  const { contributes } = extension.packageJSON as Manifest;
-  for (const { command } of contributes.commands) {
-    const isAboveTree = contributes.menus['view/title'].some((one) => one.command === command);
-    const run = async (...given: unknown[]): Promise<unknown> => {
-      // A button above the tree passes null if no row has the focus.
-      const args = given.map((one) => one ?? undefined);
-      if (!isAboveTree && lacksItsRow(args)) return warnOfLostRow();
-      return (await workbench()).run(command, args);
-    };
-    subscriptions.push(vscode.commands.registerCommand(command, run));
-  }
 }
 
 /** Registers the tabs that show a web page, which VS Code also restores after a reload. */
@@ -276,6 +232,41 @@ function registerPages(workbench: () => Promise<Workbench>): vscode.Disposable {
       },
     }),
   );
+}
+
+function registerLinks(workbench: () => Promise<Workbench>): vscode.Disposable {
+  return vscode.window.registerUriHandler({
+    handleUri: async (uri) => {
+      await (await workbench()).run('openLink', [uri]);
+    },
+  });
+}
+
+/** Opens the cluster or stream that was clicked in the sidebar. */
+function registerRowClick(
+  workbench: () => Promise<Workbench>,
+  view: vscode.TreeView<TreeNode>,
+): vscode.Disposable {
+  return vscode.commands.registerCommand(exploreSelected, async () => {
+    const row = await waitForSelectedRow(view);
+    return row === undefined ? warnOfLostRow() : (await workbench()).run('cloudhsm.explore', [row]);
+  });
+}
+
+function registerCommands(
+  workbench: () => Promise<Workbench>,
+  { contributes }: Manifest,
+): readonly vscode.Disposable[] {
+  return contributes.commands.map(({ command }) => {
+    const isAboveTree = contributes.menus['view/title'].some((one) => one.command === command);
+    const run = async (...given: unknown[]): Promise<unknown> => {
+      // A button above the tree passes null if no row has the focus.
+      const args = given.map((one) => one ?? undefined);
+      if (!isAboveTree && lacksItsRow(args)) return warnOfLostRow();
+      return (await workbench()).run(command, args);
+    };
+    return vscode.commands.registerCommand(command, run);
+  });
 }
 
 /** A row's menu passes the row, and the selection or undefined. The palette passes nothing. */

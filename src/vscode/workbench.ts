@@ -4,10 +4,11 @@ import { chosenColumns } from '../log/export/decodedColumns';
 import { Locale } from '../log/time/moments';
 import { openAwsAccess } from './awsAccess';
 import { Assistants } from './assistants/assistants';
-import type { CommandHandler, CommandContext } from './commands/context';
+import { createCommandRunner } from './commands/commandRunner';
+import type { CommandContext } from './commands/context';
 import { TeamRules, defaultRulesFile } from './problems/teamRules';
-import { withErrorReporting } from './commands/errorReporting';
 import { ConfigValue } from './platform/configValue';
+import { overrideSaveAs } from './files/saveAsOverride';
 import { AddedListings } from './listings/addedListings';
 import { KnownListings } from './listings/knownListings';
 import { DecodedDocuments, type ExploredSources } from './decodedText/decodedDocuments';
@@ -36,13 +37,12 @@ import { RequestLog } from '../sources/cloudwatch/calls/requestLog';
 import { listProfiles } from '../sources/cloudwatch/credentials/profiles';
 import { openSavedText } from '../sources/files/savedText';
 import { LogListings } from './listings/logListings';
-import { getOrAdd } from '../log/collections/maps';
 import type { HandlerId } from './platform/commandIds';
 
 /** In ms. VS Code waits five seconds for `deactivate`. */
 const shutdownTimeoutMs = 4000;
 
-/** What `activate` provides. */
+/** What the workbench needs from the extension's context. */
 export interface WorkbenchHost {
   readonly log: vscode.LogOutputChannel;
   readonly extensionUri: vscode.Uri;
@@ -71,21 +71,129 @@ export interface Workbench extends CommandContext {
   dispose(): void;
 }
 
+export type Subscriptions = vscode.ExtensionContext['subscriptions'];
+type AwsAccess = ReturnType<typeof openAwsAccess>;
+type WindowCache = ReturnType<typeof openWindowCache>;
+type Listings = ReturnType<typeof openListings>;
+type LogDocuments = ReturnType<typeof openLogDocuments>;
+
+const nowMs = (): number => Date.now();
+
 /** Called on first use of the sidebar, a virtual file, a command or an audit log. */
+export function startWorkbench(
+  context: vscode.ExtensionContext,
+  log: vscode.LogOutputChannel,
+  logError: (error: unknown) => void,
+  sharing: vscode.EventEmitter<void>,
+): Workbench {
+  const opened = openWorkbench({
+    log,
+    extensionUri: context.extensionUri,
+    logError,
+    state: context.workspaceState,
+    globalState: context.globalState,
+    storage: context.globalStorageUri,
+    version: (context.extension.packageJSON as { readonly version: string }).version,
+    id: context.extension.id,
+    onSharingChanged: () => sharing.fire(),
+  });
+  context.subscriptions.push(
+    opened,
+    overrideSaveAs((uri) => opened.run('saveAs', [uri]), logError),
+  );
+  return opened;
+}
+
 export function openWorkbench(host: WorkbenchHost): Workbench {
   const { log, logError, state, globalState, extensionUri, version } = host;
   log.info(vscode.l10n.t('CloudHSM Log Explorer {0}. Warnings and errors appear here.', version));
-  const audit = new AuditDocuments(openSavedText);
-  const hiddenProblems = new HiddenProblems(state, storageKeyOf);
-  const teamRules = new TeamRules(new ConfigValue<unknown>('rulesFile', defaultRulesFile));
-  const listings = new AddedListings(globalState);
-  const knownListings = new KnownListings(listings);
-  const nowMs = (): number => Date.now();
-  const showSample = new ConfigValue('showSample', true);
+  const subscriptions: Subscriptions = [];
   const requestLog = new RequestLog((line) => log.debug(line));
   const access = openAwsAccess((name, action) => tree.watchRequest(name, action), requestLog);
-  const { connections, retries, sourceOf, promptingSourceOf, allowPrompts } = access;
-  const cache = openWindowCache(host, connections);
+  const cache = openWindowCache(host, access.connections);
+  const hiddenProblems = new HiddenProblems(state, storageKeyOf);
+  const teamRules = new TeamRules(new ConfigValue<unknown>('rulesFile', defaultRulesFile));
+  const listings = openListings(host);
+  const documents = openLogDocuments(host, access, cache, listings, () => workbench.explorers());
+  const queries = openQueries(host, access, cache);
+  const showSample = new ConfigValue('showSample', true);
+  const tree: ClusterTree = openTree(host, access, showSample);
+  const largeLogs = new LargeLogStatus();
+  subscriptions.push(
+    documents.streams,
+    documents.decoded,
+    documents.trail,
+    largeLogs,
+    documents.noLogs,
+    queries.queries,
+    tree,
+    hiddenProblems,
+    teamRules,
+    ...Object.values(listings),
+    access.retries,
+    followConnections(host, access, documents.streams, tree),
+    log.onDidChangeLogLevel(() => requestLog.repeatCredentials()),
+    teamRules.onDidChange(host.onSharingChanged),
+    showSample.onDidChange(() => tree.connectionsChanged()),
+  );
+  const workbench: Workbench = {
+    ...access,
+    ...listings,
+    ...documents,
+    ...queries,
+    ...prepareExplorers(
+      host,
+      { ...access, ...cache, ...listings, ...documents, teamRules },
+      subscriptions,
+    ),
+    healthViews: prepareHealthViews(host, access, subscriptions),
+    assistants: new Assistants(host, access.connections, teamRules),
+    showSample,
+    tree,
+    hiddenProblems,
+    teamRules,
+    largeLogs,
+    nowMs,
+    version,
+    extensionUri,
+    globalState,
+    log,
+    logError,
+    profiles: listProfiles,
+    locale: new Locale(nowMs, vscode.env.language),
+    run: (id, args) => runCommand(id, args),
+    shutDown: () => Promise.race([queries.queryRuns.stop(), systemClock.sleep(shutdownTimeoutMs)]),
+    dispose: () => void vscode.Disposable.from(...subscriptions).dispose(),
+  };
+  const runCommand = createCommandRunner(workbench, access.allowPrompts, logError);
+  return workbench;
+}
+
+/** The lists of keys and users that belong to logs. */
+function openListings({ globalState, logError }: WorkbenchHost) {
+  const listings = new AddedListings(globalState);
+  const knownListings = new KnownListings(listings);
+  const logListings = new LogListings(
+    knownListings,
+    async () =>
+      (
+        await import(/* webpackChunkName: "sample" */ '../sources/sample/sampleFiles.js')
+      ).readSampleListings(),
+    logError,
+  );
+  return { listings, knownListings, logListings };
+}
+
+/** The logs that open as text: files, streams and their decoded views. */
+function openLogDocuments(
+  { logError }: WorkbenchHost,
+  access: AwsAccess,
+  cache: WindowCache,
+  { logListings }: Listings,
+  explorers: () => Promise<ExplorerEditors>,
+) {
+  const { connections, sourceOf, promptingSourceOf } = access;
+  const audit = new AuditDocuments(openSavedText);
   const streams = new StreamDocuments(access, cache.streamStore, nowMs, logError);
   const columnSetting = new ConfigValue<unknown>('decoded.columns', undefined);
   const columns = {
@@ -106,14 +214,6 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     hold: async (request) => (await explorers()).hold(request),
     tailLimit: () => Math.max(100, tailLimit.value),
   };
-  const logListings = new LogListings(
-    knownListings,
-    async () =>
-      (
-        await import(/* webpackChunkName: "sample" */ '../sources/sample/sampleFiles.js')
-      ).readSampleListings(),
-    logError,
-  );
   const decoded = new DecodedDocuments(
     streams,
     logs,
@@ -132,6 +232,13 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     systemClock,
     logError,
   );
+  const arnOf: Workbench['arnOf'] = (address, signal) =>
+    findStreamArn(connections.source(address.connection), address, signal);
+  return { audit, streams, columns, logs, decoded, trail, noLogs, legacyDocuments, arnOf };
+}
+
+/** Logs Insights queries, their runs and their results. */
+function openQueries({ logError }: WorkbenchHost, { sourceOf }: AwsAccess, cache: WindowCache) {
   const queries = new QueryDocuments(sourceOf, nowMs);
   const results = new ResultDocuments(
     async () => (await cache.open()).tables,
@@ -140,7 +247,16 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     logError,
   );
   const askAbove = new ConfigValue('insights.askAbove', 10);
-  const tree: ClusterTree = new ClusterTree(
+  const askAboveBytes = (): number => askAbove.value * 1e9;
+  return { queries, results, queryRuns: new QueryRuns(), askAboveBytes };
+}
+
+function openTree(
+  { logError, globalState }: WorkbenchHost,
+  { connections }: AwsAccess,
+  showSample: ConfigValue<boolean>,
+): ClusterTree {
+  return new ClusterTree(
     connections,
     showSample,
     { command: exploreSelected, title: vscode.l10n.t('Explore') },
@@ -148,13 +264,42 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     new TreeTimeFormat(nowMs, vscode.env.language),
     new Favourites(globalState),
   );
-  const associations = new ConfigValue<Record<string, unknown>>(
-    'editorAssociations',
-    {},
-    'workbench',
+}
+
+/** Updates the streams and the tree when a connection is edited, or may work again. */
+function followConnections(
+  { logError, onSharingChanged }: WorkbenchHost,
+  { connections, retries }: AwsAccess,
+  streams: StreamDocuments,
+  tree: ClusterTree,
+): vscode.Disposable {
+  return vscode.Disposable.from(
+    connections.onDidChange(() => {
+      streams.connectionsChanged();
+      tree.connectionsChanged();
+      onSharingChanged();
+    }),
+    retries.onRetry((connection) => {
+      streams.retryFailed(connection);
+      tree.retryFailed((_, { name }) => name === connection).catch(logError);
+    }),
+    // The user may have signed in or reconnected in another program.
+    vscode.window.onDidChangeWindowState(({ focused, active }) => {
+      if (!focused || !active) return;
+      tree
+        .retryFailed(({ remedy, nature }) => remedy === 'signIn' || nature === 'passing')
+        .catch(logError);
+    }),
   );
-  const largeLogs = new LargeLogStatus();
-  const healthViews = lazy(async () => {
+}
+
+/** Health's tabs, whose code loads on first use. */
+function prepareHealthViews(
+  { extensionUri, state, logError }: WorkbenchHost,
+  { connections, promptingSourceOf, retries }: AwsAccess,
+  subscriptions: Subscriptions,
+): Workbench['healthViews'] {
+  return lazy(async () => {
     const { HealthViews } = await import(
       /* webpackChunkName: "clusterHealth" */ './health/healthViews.js'
     );
@@ -168,6 +313,21 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     subscriptions.push(connections.onDidChange(() => views.connectionsChanged()));
     return views;
   });
+}
+
+/** The explorer's tabs, whose code loads on first use. */
+function prepareExplorers(
+  host: WorkbenchHost,
+  parts: AwsAccess & WindowCache & Listings & LogDocuments & Pick<Workbench, 'teamRules'>,
+  subscriptions: Subscriptions,
+): Pick<Workbench, 'explorers' | 'activeExplorer' | 'prefersText'> {
+  const { extensionUri, state, globalState, logError } = host;
+  const { connections, retries, streams, listings, knownListings, columns } = parts;
+  const associations = new ConfigValue<Record<string, unknown>>(
+    'editorAssociations',
+    {},
+    'workbench',
+  );
   let openExplorers: ExplorerEditors | undefined;
   const explorers = lazy(async () => {
     const { writeLink } = await import(
@@ -180,17 +340,17 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
       extensionUri,
       connections,
       workspaceState: state,
-      createFetcher: cache.createFetcher,
+      createFetcher: parts.createFetcher,
       retries,
-      onUserAction: allowPrompts,
+      onUserAction: parts.allowPrompts,
       loadQueue: new LoadQueue(),
-      documents: logs,
+      documents: parts.logs,
       streams,
       globalState,
       listings,
       knownListings,
       columns,
-      rules: teamRules,
+      rules: parts.teamRules,
       savedSearches: new ConfigValue<unknown>('savedSearches', {}),
       linkTo: (address, search, event) => {
         const base = `${vscode.env.uriScheme}://${host.id}`;
@@ -205,100 +365,9 @@ export function openWorkbench(host: WorkbenchHost): Workbench {
     subscriptions.push(openExplorers);
     return openExplorers;
   });
-  const subscriptions: { dispose(): unknown }[] = [
-    streams,
-    decoded,
-    trail,
-    largeLogs,
-    noLogs,
-    queries,
-    tree,
-    hiddenProblems,
-    teamRules,
-    listings,
-    knownListings,
-    logListings,
-    connections.onDidChange(() => {
-      streams.connectionsChanged();
-      tree.connectionsChanged();
-      host.onSharingChanged();
-    }),
-    retries,
-    retries.onRetry((connection) => {
-      streams.retryFailed(connection);
-      tree.retryFailed((_, { name }) => name === connection).catch(logError);
-    }),
-    log.onDidChangeLogLevel(() => requestLog.repeatCredentials()),
-    teamRules.onDidChange(host.onSharingChanged),
-    showSample.onDidChange(() => tree.connectionsChanged()),
-    // The user may have signed in or reconnected in another program.
-    vscode.window.onDidChangeWindowState(({ focused, active }) => {
-      if (!focused || !active) return;
-      tree
-        .retryFailed(({ remedy, nature }) => remedy === 'signIn' || nature === 'passing')
-        .catch(logError);
-    }),
-  ];
-  const queryRuns = new QueryRuns();
-  /** Cached, because a command may keep state between runs. */
-  const handlers = new Map<HandlerId, CommandHandler>();
-  const workbench: Workbench = {
-    ...access,
-    showSample,
-    tree,
-    streams,
-    trail,
-    noLogs,
-    healthViews,
+  return {
     explorers,
     activeExplorer: () => openExplorers?.active,
     prefersText: () => associations.value[`${explorerScheme}:/**`] === 'default',
-    decoded,
-    logs,
-    legacyDocuments,
-    queries,
-    queryRuns,
-    results,
-    askAboveBytes: () => askAbove.value * 1e9,
-    arnOf: (address, signal) =>
-      findStreamArn(connections.source(address.connection), address, signal),
-    nowMs,
-    version,
-    extensionUri,
-    audit,
-    hiddenProblems,
-    teamRules,
-    globalState,
-    assistants: new Assistants(host, connections, teamRules),
-    listings,
-    logListings,
-    largeLogs,
-    log,
-    profiles: listProfiles,
-    locale: new Locale(nowMs, vscode.env.language),
-    logError,
-    run: async (id, args) => {
-      const factory = (await loadCommandTable()).commandHandlers[id];
-      const command = getOrAdd(handlers, id, () => factory(workbench));
-      const attempt = () => {
-        allowPrompts();
-        return command(...(args as never[]));
-      };
-      // An export goes on even if its tab is closed or reloaded meanwhile.
-      const release = openExplorers?.active?.document.source.loading.loaded.hold?.();
-      try {
-        return await withErrorReporting(attempt, logError, retries)();
-      } finally {
-        release?.();
-      }
-    },
-    shutDown: () => Promise.race([queryRuns.stop(), systemClock.sleep(shutdownTimeoutMs)]),
-    dispose: () => void vscode.Disposable.from(...subscriptions).dispose(),
   };
-  return workbench;
 }
-
-/** A separate bundle: opening a log rarely runs a command. */
-const loadCommandTable = lazy(
-  () => import(/* webpackChunkName: "commands" */ './commands/commandTable.js'),
-);
