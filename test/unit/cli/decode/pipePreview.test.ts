@@ -53,9 +53,7 @@ async function* decodeWithStalls(text: string, step: number, ...args: readonly s
   }
 }
 
-describe('decode on a pipe that stalls', function () {
-  this.timeout(300_000);
-
+describe('decode on a pipe that stalls', () => {
   it('shows the newest event and its sender during the stall, and does not repeat it @slow', async () => {
     const many = Array.from({ length: 200 }, () => prefix + login).join('') + prefix + keyPair;
     const texts = [forms.raw, forms.prefixed, login, prefix + login, login.trimEnd(), many];

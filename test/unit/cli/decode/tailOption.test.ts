@@ -29,7 +29,7 @@ describe('--tail', () => {
           assert.deepEqual(linesOf(last.stdout), lastRows(all.stdout, count));
           assert.equal(last.code, all.code);
         }
-      }).timeout(60_000);
+      });
     }
 
     it('counts only events in a pipe, and reports other text on standard error', async () => {
