@@ -41,6 +41,9 @@ for (const pattern of [readme, ...shipped]) {
   const beforeWildcard = pattern.replace(/\/[^/]*[*{].*/, '');
   cpSync(beforeWildcard, path.join(stage, beforeWildcard), { recursive: true });
 }
+// Their links lead to the sources, which the packages lack.
+for (const guide of ['ARCHITECTURE.md', 'CONTRIBUTING.md'])
+  writeFileSync(path.join(stage, guide), extensionPage(readFileSync(guide, 'utf8')));
 // The packages are built already, and npm warns of any script that it would run on installing one.
 delete manifest.scripts;
 // The bundles contain these, so there is nothing to install.

@@ -36,7 +36,10 @@ export interface GroupRead {
   readonly isTooLong: boolean;
 }
 
-/** Fetches a log group through the window's cache, never the same range twice. Throws only cache errors. */
+/**
+ * Fetches a log group through the window's cache. A cached range is fetched again only where events
+ * may have arrived late (`refetchPlan.ts`), or if the caller asks for that. Throws only cache errors.
+ */
 export class CachingFetcher {
   private readonly written = new Set<string>();
   private readonly failures = new Map<string, HumanError>();

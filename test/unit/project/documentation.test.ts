@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import * as path from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
 import { checks } from '../../../src/cluster/check/checks';
 import { fieldsByName } from '../../../src/log/search/searchFields';
 import { deadLinks } from '../../fixtures/markdownLinks';
@@ -72,23 +71,25 @@ describe('the documentation', () => {
       assert.ok(text.includes(`\`${win}\``), win);
   });
 
-  it('names every folder of the lower layers in ARCHITECTURE.md, and only files that exist', () => {
-    const map = read('ARCHITECTURE.md');
-    for (const layer of ['src/log', 'src/cluster', 'src/sources', 'src/answers']) {
-      for (const entry of readdirSync(layer, { withFileTypes: true })) {
-        if (entry.isDirectory()) assert.ok(map.includes(`\`${entry.name}/\``), entry.name);
-      }
-    }
-    const files = ['src', 'test', 'assembly', 'generators', 'scripts'].flatMap((folder) =>
-      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
-        (file) => `/${folder}/${file.replaceAll(path.sep, '/')}`,
-      ),
-    );
-    const recipes = /^## Where to change what$.*?^## /ms.exec(read('CONTRIBUTING.md'))![0];
-    for (const [, name = ''] of (map + recipes).matchAll(/([\w./]+\.(?:ts|mjs))\b/g)) {
-      assert.ok(files.some((file) => file.endsWith(`/${name}`)) || existsSync(name), name);
-    }
-  });
+  for (const page of ['ARCHITECTURE.md', 'CONTRIBUTING.md']) {
+    it(`links every path in ${page}, unless it is generated or a placeholder`, () => {
+      const text = read(page).replaceAll(/^```.*?^```|\[[^\]]*\]\([^)]*\)/gms, '');
+      const paths = Array.from(text.matchAll(/`([^`]+)`/g), ([, code = '']) => code).filter(
+        (code) => /^[\w./-]+(?:\/|\.(?:ts|mjs|js|json|md|txt|yml))$/.test(code),
+      );
+      assert.deepEqual(
+        paths.filter((name) => !/^(?:dist|out|\.vscode-test)\/|\bPATH\b/.test(name)),
+        [],
+      );
+    });
+
+    it(`leads each link in ${page} to the path that it shows`, () => {
+      const links = [...read(page).matchAll(/\[`([^`]+)`\]\((?!https:|#)([^)#]+)/g)];
+      assert.ok(links.length > 50);
+      for (const [link, shown, target] of links)
+        assert.ok(`/${target}`.endsWith(`/${shown}`), link);
+    });
+  }
 
   it('explains the code of every integrity check, and when it is harmless', () => {
     const rows = read('docs/checks.md').split('\n');

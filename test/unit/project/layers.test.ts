@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { temporaryFolder } from '../../host/temporaryFolder';
@@ -69,6 +69,49 @@ async function refusals(
   return (layer) => refused(fileOf(layer));
 }
 
+function foldersIn(folder: string): string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+}
+
+/** What the sources below a folder import by a relative path, as paths from the project's root. */
+function importsOf(folder: string): readonly { file: string; imported: string }[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => `${folder}/${name.replaceAll(path.sep, '/')}`)
+    .flatMap((file) =>
+      Array.from(readFileSync(file, 'utf8').matchAll(/'(\.\.\/[^']+)'/g), ([, name = '']) => ({
+        file,
+        imported: path.posix.join(file, '..', name),
+      })),
+    );
+}
+
+describe('the map in ARCHITECTURE.md', () => {
+  const [map = ''] = /^## The map$.*?^## /ms.exec(readFileSync('ARCHITECTURE.md', 'utf8')) ?? [];
+  const listed = Array.from(map.matchAll(/\]\((src\/\w+\/\w+)\/\)/g), ([, folder = '']) => folder);
+
+  it('lists every folder of every layer once', () => {
+    const folders = foldersIn('src').flatMap((layer) =>
+      foldersIn(`src/${layer}`).map((name) => `src/${layer}/${name}`),
+    );
+    assert.deepEqual(listed.toSorted(), folders.toSorted());
+  });
+
+  it('lists each folder after those of its layer that it imports @slow', () => {
+    const upwards = listed.flatMap((folder, at) => {
+      const later = listed
+        .slice(at + 1)
+        .filter((one) => path.dirname(one) === path.dirname(folder));
+      return importsOf(folder).filter(({ imported }) =>
+        later.some((one) => imported.startsWith(`${one}/`)),
+      );
+    });
+    assert.deepEqual(upwards, []);
+  });
+});
+
 describe('the layer rule', () => {
   let config: LayerConfig;
   before(async () => {
@@ -76,10 +119,6 @@ describe('the layer rule', () => {
   });
 
   it('covers every folder of src', () => {
-    const foldersIn = (folder: string): string[] =>
-      readdirSync(folder, { withFileTypes: true })
-        .filter((entry) => entry.isDirectory())
-        .map(({ name }) => name);
     const folders = foldersIn('src').flatMap((name) =>
       name === 'vscode' ? foldersIn('src/vscode').map((view) => `vscode/${view}`) : name,
     );

@@ -22,7 +22,10 @@ interface CredentialSource {
   readonly roles?: number;
 }
 
-/** Writes a line for each request to AWS. People paste these into bug reports, so the fields are fixed. */
+/**
+ * Writes a line for each request to AWS. People paste these into bug reports, so the fields are fixed.
+ * The SDK's own logger would print the content of requests.
+ */
 export class RequestLog {
   /** The latest line about the credentials of each profile. */
   private readonly sources = new Map<string | undefined, string>();
