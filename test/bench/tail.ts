@@ -1,9 +1,8 @@
 /** Soak test: tails 500 events per second for an hour on a virtual clock. */
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import type { LogSource } from '../../src/sources/model/logSource';
 import type { StoredEvent } from '../../src/sources/model/logGroup';
 import { tailEvents } from '../../src/sources/tail/tail';
+import { usedMemory } from '../fixtures/usedMemory';
 import { VirtualClock } from '../fixtures/virtualClock';
 import { auditEvents } from './fixtures/auditLog';
 import { amount } from './measure';
@@ -16,13 +15,6 @@ const seed = 20_210_304;
 const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
 /** The allowed memory growth from minute 10 to minute 60. */
 const maxGrowth = 1.1;
-
-/** Heap bytes in use after garbage collection. */
-function usedHeap(): number {
-  setFlagsFromString('--expose-gc');
-  (runInNewContext('gc') as () => void)();
-  return process.memoryUsage().heapUsed;
-}
 
 /** A stream that generates events on demand. */
 function endlessSource(clock: VirtualClock): LogSource {
@@ -85,7 +77,7 @@ async function soak(): Promise<void> {
   })) {
     received += batch.length;
     const minutes = Math.floor((clock.nowMs() - startMs) / 60_000);
-    if (minutes >= 10 * (heaps.length + 1)) heaps.push(usedHeap());
+    if (minutes >= 10 * (heaps.length + 1)) heaps.push(usedMemory());
     if (minutes >= durationSeconds / 60) stopping.abort();
   }
   const [first = 0] = heaps;

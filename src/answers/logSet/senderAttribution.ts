@@ -47,7 +47,7 @@ export class SenderAttribution {
     if (known?.log.length === first && batch.length > 0) {
       if (first === 0)
         this.logs[log] = { ...known, name: batch.context.stream, cluster: batch.origin(0).cluster };
-      for (const { piece, rows } of batch.table.parts()) known.log.table.add(piece, rows);
+      for (const { piece, rows } of batch.table.parts()) known.log.table.extend(piece, rows);
       this.who = undefined;
       this.former = undefined;
     }
@@ -58,8 +58,7 @@ export class SenderAttribution {
   preview(log: number, batch: EventBatch): EventBatch {
     const copy = new SenderAttribution([], this.needsEvidence, this.run);
     for (const known of this.logs) {
-      const table = new EventTable();
-      for (const { piece, rows } of known.log.table.parts()) table.add(piece, rows);
+      const table = known.log.table.head(known.log.length);
       copy.logs.push({ ...known, log: new AuditLog('', table) });
     }
     return copy.attribute(log, batch);

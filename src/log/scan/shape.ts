@@ -79,6 +79,8 @@ export class Shape {
   readonly target: number;
   readonly userId: number;
   readonly details: readonly number[];
+  /** The extras that hold the number of a name. */
+  readonly names: readonly number[];
   readonly sequenceHigh: number;
   readonly sessionHigh: number;
   readonly length: number;
@@ -104,6 +106,7 @@ export class Shape {
     this.target = allocate(Has.target);
     this.userId = allocate(Has.userId);
     this.details = detailFields.map((_, at) => allocate(Has.detail << at));
+    this.names = [this.user, this.target, this.userId, ...this.details].filter((slot) => slot >= 0);
     this.sequenceHigh = allocate(Has.wideSequence);
     this.sessionHigh = allocate(Has.wideSession);
     this.length = allocate(Has.wideLength);

@@ -36,13 +36,21 @@ export class AuditLog {
     return atOnce(AuditLog.inSteps(text, before));
   }
 
-  /** Like `of`, in steps of about 1 ms. Every step yields the same log, whose table grows. */
-  static *inSteps(text: LogText, before?: AuditLog): Generator<AuditLog, AuditLog, undefined> {
-    if (before?.text === text) return before;
-    const from = before === undefined ? undefined : reuseRows(before, text.toString());
-    const { table, offset, line } = from ?? { table: new EventTable(), offset: 0, line: 0 };
+  /**
+   * Like `of`, in steps of about 1 ms. Every step yields the same log, whose table grows.
+   * @param unchanged the length of a prefix that is known to be as in `before`. Without it, the texts are compared.
+   */
+  static *inSteps(
+    text: LogText,
+    before?: AuditLog,
+    unchanged?: number,
+  ): Generator<AuditLog, AuditLog, undefined> {
+    if (before !== undefined && (unchanged === undefined ? before.text : before.content) === text)
+      return before;
+    const from = before && reuseRows(before, text, unchanged);
+    const table = from?.table ?? new EventTable();
     const log = new AuditLog(text, table);
-    const steps = indexSteps(new TextBytes(text), text.length, { table, offset, line });
+    const steps = indexSteps(new TextBytes(text), text.length, { ...from, table });
     try {
       while (steps.next().done !== true) yield log;
     } finally {
@@ -105,15 +113,14 @@ export class AuditLog {
  * Reuses the rows before the last `findSplitPoint` in the common prefix. The event there is scanned
  * again, since it may have gained lines.
  */
-function reuseRows(before: AuditLog, text: string): IndexFrom | undefined {
-  const same = commonPrefixLength(before.text, text);
-  const offset = findLastSplitPoint(new TextBytes(text), same);
+function reuseRows(
+  before: AuditLog,
+  text: LogText,
+  unchanged = commonPrefixLength(before.text, text.toString()),
+): IndexFrom | undefined {
+  const offset = findLastSplitPoint(new TextBytes(text), unchanged);
   if (offset === undefined) return undefined;
   let rows = before.table.rowAtOrBefore(offset);
   if (rows < 0 || before.table.start(rows) < offset) rows++;
-  const table = new EventTable();
-  for (const { piece, rows: ofPiece } of before.table.parts()) {
-    table.add(piece, Math.min(ofPiece, rows - table.length));
-  }
-  return { table, offset, line: before.table.line(rows) };
+  return { table: before.table.head(rows), offset, line: before.table.line(rows), isGrowing: true };
 }

@@ -3,6 +3,8 @@ import { lastAtOrBefore, lastNotAbove } from '../collections/binarySearch';
 import { joinHalves, type ExactNumber } from '../text/exactNumber';
 import { detailFields, Has, type DetailField, type Shape, type ShapeFacts } from '../scan/shape';
 import { TablePiece } from '../scan/tablePiece';
+import { Vocabulary } from '../scan/vocabulary';
+import { fewRows, joinPieces, renumberPart, type TablePart } from './joinPieces';
 
 export const RowKind = { audit: 0, certificate: 1 } as const;
 
@@ -22,12 +24,45 @@ export class EventTable {
   private last = -1;
   /** The last run of rows without a time that `timedRow` has passed. */
   private untimed = noRows;
+  /** The vocabulary of the pieces that `extend` has joined. All versions of a growing log share it. */
+  private joinedVocabulary: Vocabulary | undefined;
 
   /** Appends the first `rows` rows of a piece. */
   add(piece: TablePiece, rows = piece.rows): void {
     if (rows === 0) return;
     this.pieces = appendCompactly(this.pieces, piece);
     this.firsts = appendCompactly(this.firsts, this.length + rows);
+  }
+
+  /**
+   * Like `add`, for a log that grows by a few events at a time. It joins small pieces, so that the memory depends on
+   * the events and not on how they arrived.
+   */
+  extend(piece: TablePiece, rows = piece.rows): void {
+    const last = this.pieces.at(-1);
+    if (last === undefined || rows === 0 || rows >= fewRows) {
+      this.add(piece, rows);
+      return;
+    }
+    const vocabulary = (this.joinedVocabulary ??= new Vocabulary());
+    const added = renumberPart({ piece, rows }, vocabulary);
+    const lastRows = this.length - (this.firsts.at(-2) ?? 0);
+    const isOpen = last.vocabulary === vocabulary && lastRows < fewRows;
+    const joined = isOpen ? joinPieces({ piece: last, rows: lastRows }, added) : undefined;
+    if (joined !== undefined) {
+      this.pieces.pop();
+      this.firsts.pop();
+    }
+    this.add(joined ?? added);
+  }
+
+  /** A table of the first rows, which can grow without changing this one. */
+  head(rows: number): EventTable {
+    const table = new EventTable();
+    table.joinedVocabulary = this.joinedVocabulary;
+    for (const part of this.parts())
+      table.add(part.piece, Math.min(part.rows, rows - table.length));
+    return table;
   }
 
   /** Appends the rows of a table whose text begins at this offset and line. */
@@ -37,7 +72,7 @@ export class EventTable {
   }
 
   /** The pieces, each with the number of its rows that belong to this table. */
-  *parts(): Generator<{ readonly piece: TablePiece; readonly rows: number }, void, undefined> {
+  *parts(): Generator<TablePart, void, undefined> {
     for (const [index, piece] of this.pieces.entries()) {
       yield { piece, rows: (this.firsts[index + 1] ?? 0) - (this.firsts[index] ?? 0) };
     }

@@ -64,6 +64,8 @@ export interface IndexFrom {
   readonly offset: number;
   readonly line: number;
   readonly series?: LogSeries | undefined;
+  /** Whether the table has the rows of an earlier version of the log. See `EventTable.extend`. */
+  readonly isGrowing?: boolean;
 }
 
 /** Indexes a log in one pass, without keeping its text. `length` is in the log's units: bytes or code units */
@@ -80,8 +82,12 @@ export function* indexSteps(
     offset = 0,
     line = 0,
     series = new LogSeries(),
+    isGrowing = false,
   }: Partial<IndexFrom> = {},
 ): Steps<EventTable> {
-  yield* series.index(log, offset, length, line, (piece) => table.add(piece));
+  yield* series.index(log, offset, length, line, (piece) => {
+    if (isGrowing) table.extend(piece);
+    else table.add(piece);
+  });
   return table;
 }

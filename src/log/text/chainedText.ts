@@ -16,10 +16,43 @@ export class ChainedText implements LogText {
     this.length += text.length;
   }
 
+  /** Like `add`, but joins the text to the last one while that is shorter than `minLength`. */
+  extend(text: string, minLength: number): void {
+    const last = this.texts.at(-1);
+    if (last === undefined || last.length >= minLength) {
+      this.add(text);
+      return;
+    }
+    this.truncate(this.length - last.length);
+    // Unlike `+`, this makes a flat string, and not a tree with a node for each addition.
+    this.add([last.toString(), text].join(''));
+  }
+
+  /** Removes everything from an offset on. */
+  truncate(length: number): void {
+    if (length >= this.length) return;
+    const index = lastAtOrBefore(this.starts, length);
+    const start = this.starts[index] ?? 0;
+    const rest = this.slice(start, length);
+    this.texts.length = this.starts.length = index;
+    this.length = start;
+    this.whole = undefined;
+    if (rest !== '') this.add(rest);
+  }
+
+  /** A copy that shares the texts. */
+  copy(): ChainedText {
+    const copy = new ChainedText();
+    copy.texts = this.texts.slice();
+    copy.starts = this.starts.slice();
+    copy.length = this.length;
+    return copy;
+  }
+
   /** Returns a copy with `last` appended. */
   followedBy(last: LogText): ChainedText {
-    const longer = new ChainedText();
-    for (const text of [...this.texts, last]) longer.add(text);
+    const longer = this.copy();
+    longer.add(last);
     return longer;
   }
 

@@ -78,9 +78,12 @@ export function countCharacters(events: readonly StoredEvent[]): number {
 
 /** Joins events with blank lines. */
 export function joinMessages(events: readonly StoredEvent[]): string {
-  return events
-    .map(({ message }) => (message.endsWith('\n') ? `${message}\n` : `${message}\n\n`))
-    .join('');
+  return events.map(({ message }) => message + separatorAfter(message)).join('');
+}
+
+/** What `joinMessages` puts after a message. */
+export function separatorAfter(message: string): string {
+  return message.endsWith('\n') ? '\n' : '\n\n';
 }
 
 /**

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { AuditLog } from '../../../../src/log/table/auditLog';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { findStrayRanges } from '../../../../src/log/table/strayRanges';
+import type { LogText } from '../../../../src/log/text/logText';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { auditLogs } from '../../../fixtures/auditLogs';
+import { steadyEvent } from '../../../fixtures/steadyCluster';
 import { tableRows } from '../../../fixtures/tableRows';
 import { caseCount } from '../../../host/caseCount';
 
@@ -44,6 +48,66 @@ describe('a log that is re-indexed after its text has changed', () => {
     for (let end = 0; end <= text.length; end += 97) log = AuditLog.of(text.slice(0, end), log);
     log = AuditLog.of(text, log);
     assert.deepEqual(tableRows(log.table), tableRows(AuditLog.of(text).table));
+  });
+});
+
+describe('a log that grows by one event at a time', () => {
+  const texts = Array.from(
+    { length: 1500 },
+    (_, at) => `${steadyEvent(at % 3, at, 1_772_438_400_000 + at).message}\n\n`,
+  );
+
+  function grow(added: readonly string[]): readonly AuditLog[] {
+    let log = AuditLog.of('');
+    return added.map((text) => (log = AuditLog.of(log.text + text, log)));
+  }
+
+  it('keeps few pieces and vocabularies, and leaves its earlier versions as they were @slow', () => {
+    const versions = grow(texts);
+    const pieces = [...versions.at(-1)!.table.parts()].map(({ piece }) => piece);
+    assert.ok(pieces.length <= 3, `${pieces.length} pieces`);
+    assert.equal(new Set(pieces.slice(1).map(({ vocabulary }) => vocabulary)).size, 1);
+    assert.ok(pieces.every(({ form }) => form.isUnbroken));
+    for (const log of [1, 700, 1023, 1024, 1025, 1499].map((at) => versions[at]!))
+      assert.deepEqual(tableRows(log.table), tableRows(AuditLog.of(log.text).table));
+  });
+
+  it('keeps the lines of events that are more than 65,535 lines apart', () => {
+    const log = grow(texts.slice(0, 5).map((text) => text + '\n'.repeat(30_000))).at(-1)!;
+    assert.deepEqual(tableRows(log.table), tableRows(AuditLog.of(log.text).table));
+  });
+
+  it('has the rows and the stray text of a fresh index, whatever is added @slow', () => {
+    const added = fc.oneof(
+      auditLogs.map(({ text }) => text),
+      fc.constantFrom(...texts.slice(0, 10), 'stray text\n'),
+    );
+    const strays = (log: AuditLog) => [...findStrayRanges(log)].filter((one) => one !== undefined);
+    fc.assert(
+      fc.property(fc.array(added, { minLength: 3, maxLength: 8 }), (parts) => {
+        const log = grow(parts).at(-1)!;
+        const fresh = AuditLog.of(log.text);
+        assert.deepEqual(tableRows(log.table), tableRows(fresh.table));
+        assert.deepEqual(strays(log), strays(fresh));
+      }),
+      { numRuns: caseCount(200) },
+    );
+  });
+
+  it('reads only the end of the text if it is told how much is unchanged', () => {
+    const before = AuditLog.of(texts.slice(0, -1).join(''));
+    const whole = texts.join('');
+    const text: LogText = {
+      length: whole.length,
+      charCodeAt: (at) => whole.charCodeAt(at),
+      slice: (start = 0, end) => {
+        assert.ok(start > whole.length - 10_000, `read from ${start}`);
+        return whole.slice(start, end);
+      },
+      toString: () => assert.fail('read the whole text'),
+    };
+    const log = atOnce(AuditLog.inSteps(text, before, before.text.length));
+    assert.deepEqual(tableRows(log.table), tableRows(AuditLog.of(whole).table));
   });
 });
 
