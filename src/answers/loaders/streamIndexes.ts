@@ -1,26 +1,20 @@
 import * as l10n from '@vscode/l10n';
 import { dayOf, distinct } from '../../cluster/series';
 import { addTo } from '../../log/collections/maps';
-import { partitionPoint } from '../../log/collections/binarySearch';
 import { inSlices, hostSlicing } from '../../log/collections/slices';
 import { AuditLog } from '../../log/table/auditLog';
 import { indexClientLog } from '../../log/client/indexing/clientIndex';
 import type { ClientLog } from '../../log/client/clientLog';
 import { dayUsecs, type MsRange, msToUsecs } from '../../log/time/units';
-import {
-  countCharacters,
-  joinMessages,
-  lineTimestamps,
-  compareEvents,
-  sortStoredEvents,
-} from '../../sources/model/storedEvents';
+import { countCharacters, joinMessages, lineTimestamps } from '../../sources/model/storedEvents';
 import type { NamedClientLog } from '../explorerModel/client/clientTimeline';
 import { HumanError } from '../../sources/humanError';
-import { createKnownEventFilter } from '../../sources/model/knownEvents';
 import type { StoredEvent } from '../../sources/model/logGroup';
+import { allTime } from '../../sources/model/timeRange';
 import { type LoadedLogs, type LoadedLog, isClientText } from './logLoader';
+import { StreamText, type TextVersion } from './streamText';
 
-/** A stream is one string, and V8's limit on string length is a little above this. */
+/** An export needs a stream as one string, and V8's limit on string length is a little above this. */
 const maxCharacters = 400_000_000;
 
 /** A stream has reached the size that the explorer can hold. */
@@ -34,16 +28,15 @@ export class StreamFull extends HumanError {
   }
 }
 
-interface Stream {
-  events: StoredEvent[];
-  text: string;
-}
+/** Live stops once it has added this many events, which take about 1 GB of the extension host's memory. */
+const maxLiveEvents = 2_000_000;
 
 /** The fetched events of a cluster: one log per stream, sorted and deduplicated. */
 export class StreamIndexes {
-  private readonly streams = new Map<string, Stream>();
+  private readonly streams = new Map<string, StreamText>();
   private readonly clients = new WeakMap<AuditLog, ClientLog>();
   private edition = 0;
+  private liveEvents = 0;
   private indexing = Promise.resolve(false);
   /** The ARN of any of the streams, which gives the account and region. */
   arn: string | undefined;
@@ -56,23 +49,12 @@ export class StreamIndexes {
    * @throws StreamFull if the stream would become too long
    */
   add(name: string, events: readonly StoredEvent[]): readonly StoredEvent[] {
-    const stream = this.streams.get(name) ?? { events: [], text: '' };
-    const fresh = dropKnownEvents(stream.events, events);
-    const [first] = fresh;
-    if (first === undefined) return fresh;
-    const text = joinMessages(fresh);
-    if (stream.text.length + text.length > maxCharacters) throw new StreamFull();
+    const stream = this.streams.get(name) ?? new StreamText();
+    const fresh = stream.dropKnown(events);
+    if (fresh.length === 0) return fresh;
+    if (stream.length + countCharacters(fresh) > maxCharacters) throw new StreamFull();
     this.streams.set(name, stream);
-    const later = stream.events.splice(
-      stream.events.findLastIndex((event) => compareEvents(event, first) <= 0) + 1,
-    );
-    const merged = sortStoredEvents([...later, ...fresh]);
-    for (const event of merged) stream.events.push(event);
-    if (later.length === 0) stream.text += text;
-    else {
-      stream.text = stream.text.slice(0, -joinMessages(later).length) + joinMessages(merged);
-      this.edition++;
-    }
+    if (!stream.insert(fresh)) this.edition++;
     return fresh;
   }
 
@@ -83,15 +65,29 @@ export class StreamIndexes {
     return [...byStream].flatMap(([name, own]) => this.add(name, own));
   }
 
+  /**
+   * Counts the events that Live has added, over all the times that it was on.
+   * @throws HumanError once it must stop
+   */
+  countLiveEvents(added: number): void {
+    this.liveEvents += added;
+    if (this.liveEvents < maxLiveEvents) return;
+    throw new HumanError(
+      l10n.t(
+        'Live has stopped, because it has added 2 million events, which is the most that the explorer holds. To go on with the newest events, close all tabs of this cluster and open it again.',
+      ),
+    );
+  }
+
   get names(): Iterable<string> {
     return this.streams.keys();
   }
 
   /** The stream and time (Unix ms) of the oldest event. */
   get oldest(): { readonly name: string; readonly timeMs: number } | undefined {
-    return Array.from(this.streams, ([name, { events }]) => ({
+    return Array.from(this.streams, ([name, { times }]) => ({
       name,
-      timeMs: events[0]?.timestamp ?? 0,
+      timeMs: times[0] ?? 0,
     })).sort((one, other) => one.timeMs - other.timeMs)[0];
   }
 
@@ -101,31 +97,43 @@ export class StreamIndexes {
   }
 
   textIn(name: string, range: MsRange): string {
-    return joinMessages(eventsIn(this.streams.get(name)?.events ?? [], range));
+    return joinMessages(this.streams.get(name)?.eventsIn(range) ?? []);
   }
 
   charactersIn(name: string, range: MsRange): number {
-    return countCharacters(eventsIn(this.streams.get(name)?.events ?? [], range));
+    return this.streams.get(name)?.countCharacters(range) ?? 0;
   }
 
   /** Brings `indexed` up to date, in slices. Returns whether it has changed. */
   index(): Promise<boolean> {
     return (this.indexing = this.indexing.then(async () => {
       const { edition, indexed } = this;
-      const texts = Array.from(this.streams, ([name, { text }]) => ({ name, text }));
+      const versions = Array.from(this.streams, ([name, stream]) => ({
+        name,
+        version: stream.takeVersion(),
+      }));
+      const known = new Map(indexed.logs.map((log) => [log.origin, log]));
       const logs: LoadedLog[] = [];
-      for (const { name, text } of texts) {
-        const before = indexed.logs[logs.length]?.log;
-        const log = await inSlices(AuditLog.inSteps(text, before), hostSlicing);
-        const entries = log.length > 0 ? undefined : this.streams.get(name)?.events;
-        const dayStartsUsecs =
-          entries && distinct(entries.map((one) => dayOf(msToUsecs(one.timestamp)) * dayUsecs));
-        logs.push({ origin: name, name, arn: this.arn, log, dayStartsUsecs });
+      for (const { name, version } of versions) {
+        const before = known.get(name);
+        const loaded = version ? await this.indexStream(name, version, before?.log) : before;
+        if (loaded !== undefined) logs.push({ ...loaded, arn: this.arn });
       }
       if (edition !== indexed.edition || logs.some(({ log }, at) => log !== indexed.logs[at]?.log))
         this.indexed = { logs, edition, clients: await this.indexClientLogs(logs) };
       return this.indexed !== indexed;
     }));
+  }
+
+  private async indexStream(
+    name: string,
+    { text, unchanged }: TextVersion,
+    before: AuditLog | undefined,
+  ): Promise<LoadedLog> {
+    const log = await inSlices(AuditLog.inSteps(text, before, unchanged), hostSlicing);
+    const times = log.length > 0 ? undefined : this.streams.get(name)?.times;
+    const dayStartsUsecs = times && distinct(times.map((ms) => dayOf(msToUsecs(ms)) * dayUsecs));
+    return { origin: name, name, log, dayStartsUsecs };
   }
 
   /** Indexes the streams without audit events as client logs if any is one, as in a Lambda function's log group. */
@@ -136,7 +144,7 @@ export class StreamIndexes {
     for (const { log, origin: name } of eventless) {
       let times: readonly number[] | undefined;
       const eventTime = (line: number): number | undefined =>
-        (times ??= lineTimestamps(this.streams.get(name)?.events ?? [], 1))[line - 1];
+        (times ??= lineTimestamps(this.streams.get(name)?.eventsIn(allTime) ?? [], 1))[line - 1];
       const client =
         this.clients.get(log) ?? (await inSlices(indexClientLog(log.text, eventTime), hostSlicing));
       this.clients.set(log, client);
@@ -144,20 +152,4 @@ export class StreamIndexes {
     }
     return clients;
   }
-}
-
-/** Drops the known events. Both lists are sorted, so only those of the same times are compared. */
-function dropKnownEvents(
-  known: readonly StoredEvent[],
-  events: readonly StoredEvent[],
-): readonly StoredEvent[] {
-  const from = events[0]?.timestamp ?? Infinity;
-  const to = events.at(-1)?.timestamp ?? 0;
-  return createKnownEventFilter(eventsIn(known, { from, to: to + 1 }))(events);
-}
-
-function eventsIn(sorted: readonly StoredEvent[], { from, to }: MsRange): readonly StoredEvent[] {
-  const firstAt = (time: number): number =>
-    partitionPoint(sorted.length, (at) => (sorted[at]?.timestamp ?? 0) < time);
-  return sorted.slice(firstAt(from), firstAt(to));
 }
