@@ -57,8 +57,8 @@ export function joinPieces(first: TablePart, second: TablePiece): TablePiece | u
   const start = Math.min(piece.start, second.start);
   const line = Math.min(piece.line, second.line);
   const fits = (one: TablePiece): boolean =>
-    one.start - start + Math.max(...one.starts) <= maxUint32 &&
-    one.line - line + Math.max(...one.lines) <= maxUint16;
+    one.start - start + highest(one.starts) <= maxUint32 &&
+    one.line - line + highest(one.lines) <= maxUint16;
   if (!fits(piece) || !fits(second)) return undefined;
   const extras = countExtras(first);
   // The text between the two is known only if the second begins with a row that the first has dropped.
@@ -78,6 +78,12 @@ export function joinPieces(first: TablePart, second: TablePiece): TablePiece | u
   copyRows(first, joined, 0, 0);
   copyRows({ piece: second, rows: second.rows }, joined, rows, extras);
   return joined;
+}
+
+function highest(column: Uint16Array | Uint32Array): number {
+  let most = 0;
+  for (const value of column) most = Math.max(most, value);
+  return most;
 }
 
 function countExtras({ piece, rows }: TablePart): number {
