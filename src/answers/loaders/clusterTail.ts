@@ -4,6 +4,7 @@ import { LivePolicy } from '../../sources/tail/livePolicy';
 import { tailEvents } from '../../sources/tail/tail';
 import type { TailStatus } from './clusterNotes';
 import type { ClusterAccess } from './clusterStreams';
+import { Pace, rowsRest } from './pace';
 import type { StreamIndexes } from './streamIndexes';
 
 /** The polling interval while no tab shows the tail, in ms. */
@@ -28,6 +29,8 @@ export async function followCluster(
   status: TailStatus,
   { cluster, source, clock, isActive, readAtMs, onStatus, onEvents, signal }: FollowOptions,
 ): Promise<void> {
+  // A tail that would stop at once must not start a billed session.
+  logs.countLiveEvents(0);
   const { viewer } = status;
   const policy = new LivePolicy(
     clock,
@@ -59,12 +62,39 @@ export async function followCluster(
     clock,
     signal,
   });
+  const publish = createPublisher(logs, { clock, onEvents, signal });
   for await (const batch of batches) {
     const fresh = new Set(logs.addMixed(batch.map(({ stream, event }) => [stream.name, event])));
     for (const { event, isLate } of batch) {
       if (isLate && fresh.has(event))
         status.late = { count: (status.late?.count ?? 0) + 1, lastMs: event.timestamp };
     }
-    if (fresh.size > 0) await onEvents();
+    if (fresh.size > 0) await publish();
+    logs.countLiveEvents(fresh.size);
   }
+}
+
+/** Client logs are indexed whole, so their new lines may wait for a rest, and are then published together. */
+function createPublisher(
+  logs: StreamIndexes,
+  { clock, onEvents, signal }: Pick<FollowOptions, 'clock' | 'onEvents' | 'signal'>,
+): () => Promise<void> {
+  const pace = new Pace(rowsRest, () => clock.nowMs());
+  let isWaiting = false;
+  const publish = (): Promise<void> => {
+    isWaiting = false;
+    pace.beginRound();
+    return pace.measure(onEvents);
+  };
+  return async () => {
+    if (isWaiting) return;
+    const restMs = logs.indexed.clients?.length ? pace.remainingMs : 0;
+    if (restMs === 0) return publish();
+    isWaiting = true;
+    // The end of Live ends the rest. If indexing fails, it fails again for the next batch.
+    clock
+      .sleep(restMs, signal)
+      .then(publish, publish)
+      .catch(() => undefined);
+  };
 }
