@@ -34,6 +34,8 @@ export interface LoadProgress {
 export interface ExplorerState extends LoadProgress {
   readonly live: Overview['live'];
   readonly arrivals?: Arrivals | undefined;
+  /** Whether the rules are resting, so that the newest rows wait to be checked. */
+  readonly isCheckDelayed?: boolean;
   /** The ids of the HSMs that CloudHSM lists for the cluster, once it has answered. */
   readonly currentHsms?: readonly string[] | undefined;
   /** Whether the rows were read so long ago that they say nothing about the present. */
@@ -57,7 +59,7 @@ export interface ExplorerFacts extends LocatedIncidents {
   /** The labels as of the last replay, kept while the next one runs. Undefined without listings. */
   readonly names: ClusterNames | undefined;
   readonly missing: readonly MissingEvents[];
-  /** The latest verdict; undefined until the rules have been checked. The logs may have grown since. */
+  /** The latest verdict; undefined until the rules have been checked. The logs may have grown since, but its record has not. */
   readonly verdict: Verdict | undefined;
   readonly incidentMarks: IncidentMarks;
   readonly state: ExplorerState;

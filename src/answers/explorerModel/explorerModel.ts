@@ -86,6 +86,9 @@ export class ExplorerModel {
   private table: ExplorerTable;
   /** The logs as of the last `replay`. */
   private set: LogSet | undefined;
+  /** The number of rows in `set`, if the verdict rests on its record. */
+  private judgedRows: number | undefined;
+  private verdictSet: LogSet | undefined;
   /** As of the last `checkRules`. */
   private safety: GroupSafety | undefined;
   private current: Overview;
@@ -139,6 +142,11 @@ export class ExplorerModel {
   /** The logs of `facts.record`; undefined while there is none. */
   get logSet(): LogSet | undefined {
     return this.facts.record && this.set;
+  }
+
+  /** The logs of `facts.verdict`; undefined while there is none. */
+  get judgedSet(): LogSet | undefined {
+    return this.facts.verdict && this.verdictSet;
   }
 
   private withLayout(content: OverviewContent, version = this.current.version + 1): Overview {
@@ -197,8 +205,7 @@ export class ExplorerModel {
       : yield* ClientTimeline.build(clients);
     const known = this.facts.events;
     // Rereading a few events is faster than appending very many to them.
-    const rows = logs.reduce((sum, { table }) => sum + table.length, 0);
-    const isWorthKeeping = this.facts.record !== undefined || known.length * 16 > rows;
+    const isWorthKeeping = this.facts.record !== undefined || known.length * 16 > countRows(logs);
     const isGrown = !isRewritten && isWorthKeeping && known.isPrefixOf(logs);
     const events = isGrown ? known : new EventColumns();
     const { moves } = events;
@@ -245,7 +252,11 @@ export class ExplorerModel {
   *replay(): Steps<Overview> {
     const { record: before, logs, events } = this.facts;
     this.currentFacts = { ...this.facts, record: undefined }; // the replay consumes it
-    this.set = new LogSet(logs, before && this.set);
+    // A verdict words its findings on demand, so its record must not grow.
+    const isJudged = this.judgedRows !== undefined && this.judgedRows !== countRows(logs);
+    const continued = before === undefined || isJudged ? undefined : this.set;
+    if (continued === undefined) this.judgedRows = undefined;
+    this.set = new LogSet(logs, continued);
     const record = yield* this.set.replay();
     if (record.senderVersion !== before?.senderVersion) this.actions = new EventActions(events);
     yield* this.actions.annotate(record);
@@ -269,9 +280,14 @@ export class ExplorerModel {
   /** Call after `replay`. On a large log this is the slowest step. */
   *checkRules(rules = defaultRules.rules, safety?: GroupSafety): Steps<Overview> {
     this.safety = safety;
-    const verdict = yield* this.computeVerdict(rules);
+    // In Live, the rules get a replay of their own, so that the rows can continue theirs.
+    const isLive = this.facts.state.live === 'on';
+    const set = isLive && this.logSet ? new LogSet(this.logSet.logs) : this.logSet;
+    const verdict = yield* this.computeVerdict(rules, set);
     if (verdict === undefined) return this.current;
     const located = yield* this.locate(verdict);
+    this.verdictSet = set;
+    if (!isLive) this.judgedRows = countRows(this.facts.logs);
     this.currentFacts = { ...this.facts, verdict, ...located };
     this.cachedSelections = this.cachedSelections.filter(
       ({ search }) => !usesField(search, 'incident'),
@@ -280,8 +296,8 @@ export class ExplorerModel {
   }
 
   /** Applies rules without showing the result. Undefined while the logs cannot be judged. */
-  *computeVerdict(rules: RuleSet): Steps<Verdict | undefined> {
-    const { logSet: set, safety } = this;
+  *computeVerdict(rules: RuleSet, set = this.logSet): Steps<Verdict | undefined> {
+    const { safety } = this;
     if (set === undefined || set.refusal !== undefined) return undefined;
     const cachedUntilMs = set.logs[0]?.cachedUntilMs;
     const unreadFromUsecs = cachedUntilMs && msToUsecs(cachedUntilMs);
@@ -501,4 +517,8 @@ export class ExplorerModel {
   private get values(): readonly KnownValue[] {
     return (this.cachedValues ??= collectKnownValues(this.facts));
   }
+}
+
+function countRows(logs: readonly ExploredLog[]): number {
+  return logs.reduce((sum, { table }) => sum + table.length, 0);
 }

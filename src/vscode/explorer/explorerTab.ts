@@ -241,6 +241,11 @@ export class ExplorerTab implements vscode.Disposable {
     return withFixedTimes({ ...search, time: { ...search.time, to } });
   }
 
+  /** Call before an export. In Live, the search's incident may have gained events since the last check. */
+  async updateIncidents(): Promise<void> {
+    if (usesField(this.search, 'incident')) await this.scheduler.finishCheck();
+  }
+
   /** Looks up the `incident:` terms of a search, for an export of the same logs. */
   withIncidents(search: Search): Search {
     return resolveIncidentTerms(search, this.model.facts);
@@ -290,7 +295,8 @@ export class ExplorerTab implements vscode.Disposable {
   }
 
   /** The table as text, below the warnings about it. */
-  tableText(): Promise<string> {
+  async tableText(): Promise<string> {
+    await this.scheduler.finishCheck();
     return renderTableText(this.model, this.loading, this.search);
   }
 

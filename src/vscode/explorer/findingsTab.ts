@@ -5,10 +5,7 @@ import {
   FindingsModel,
   buildFindingsBadge,
 } from '../../answers/explorerModel/findings/findingsModel';
-import type {
-  ListLengths,
-  FindingsViewModel,
-} from '../../answers/explorerModel/findings/findingsViewModel';
+import type { ListLengths } from '../../answers/explorerModel/findings/findingsViewModel';
 import { incidentTerm } from '../../log/search/searchTerms';
 import { isSerious } from '../../cluster/findings/rules/rule';
 import type { Verdict } from '../../cluster/findings/verdict';
@@ -39,6 +36,13 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
   private lengths: ListLengths | undefined;
   /** Whether an update is queued. It will use the latest search and verdict, so one is enough. */
   private isUpdateQueued = false;
+  /** The verdict that was last sent, and how many have been. */
+  private sent: { readonly verdict: Verdict | undefined; readonly serial: number } = {
+    verdict: undefined,
+    serial: 0,
+  };
+  /** The verdict on the page. A review covers this one, so that anything newer reopens it. */
+  private shown: Verdict | undefined;
 
   constructor(private readonly context: ViewContext<ToFindings>) {}
 
@@ -47,32 +51,38 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
   }
 
   update(): void {
-    const { model, host, isVisible, setBadge, ask, logError } = this.context;
+    const { model, isVisible, setBadge, ask, logError } = this.context;
     setBadge(buildFindingsBadge(model.facts, model.selection));
     if (!isVisible()) return;
-    const show = () =>
-      this.findings.buildView(model.facts, model.selection, {
-        lengths: this.lengths,
-        rulesFault: host.rules.fault,
-        refusal: model.facts.verdict === undefined ? model.logSet?.refusal : undefined,
-      });
     // Without a verdict, show the placeholder now: a queued update would wait for the audit to finish.
-    if (model.facts.verdict === undefined) this.post(atOnce(show()));
+    if (model.facts.verdict === undefined) atOnce(this.show());
     else if (!this.isUpdateQueued) {
       this.isUpdateQueued = true;
       ask(() => {
         this.isUpdateQueued = false;
-        return show();
-      }).then((findings) => this.post(findings), logError);
+        return this.show();
+      }).catch(logError);
     }
   }
 
-  private post(findings: FindingsViewModel): void {
-    this.context.post({ strings: findingsStrings(), findings });
+  private *show(): Steps<void> {
+    const { model, host, post } = this.context;
+    const { verdict } = model.facts;
+    const findings = yield* this.findings.buildView(model.facts, model.selection, {
+      lengths: this.lengths,
+      rulesFault: host.rules.fault,
+      refusal: verdict === undefined ? model.logSet?.refusal : undefined,
+    });
+    if (verdict !== this.sent.verdict) this.sent = { verdict, serial: this.sent.serial + 1 };
+    post({ strings: findingsStrings(), findings, serial: verdict && this.sent.serial });
   }
 
   receive(message: FromFindings): void {
-    const { model, logError } = this.context;
+    const { showToast, logError } = this.context;
+    if (message.type === 'shown') {
+      if (message.serial === this.sent.serial) this.shown = this.sent.verdict;
+      return;
+    }
     if (message.type === 'lengths') {
       this.lengths = message.lengths;
       this.update();
@@ -87,10 +97,13 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
       return;
     }
     const ids = message.type === 'review' ? message.incidents : [message.incident];
-    const incidents = model.facts.verdict?.incidents.filter(({ id }) => ids.includes(id)) ?? [];
-    const { verdict } = model.facts;
+    const { shown: verdict } = this;
+    const incidents = verdict?.incidents.filter(({ id }) => ids.includes(id)) ?? [];
     const [first] = incidents;
-    if (verdict === undefined || first === undefined) return;
+    if (verdict === undefined || first === undefined || incidents.length < ids.length) {
+      showToast(l10n.t('The findings have just changed. Try again.'));
+      return;
+    }
     const subject =
       message.type === 'review' ? incidents : this.buildExceptionOffer(first, verdict);
     executeCommand('cloudhsm.addException', subject).then(undefined, logError);
@@ -98,10 +111,10 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
 
   private *copyText(id: string): Steps<void> {
     const { model, document, host, copy, showToast } = this.context;
-    const { logSet, facts } = model;
+    const { judgedSet: set, facts } = model;
     const { verdict } = facts;
     const incident = verdict?.incidents.find((one) => one.id === id);
-    if (logSet === undefined || verdict === undefined || incident === undefined) {
+    if (set === undefined || verdict === undefined || incident === undefined) {
       showToast(l10n.t('Nothing was copied, because the findings have changed. Try again.'));
       return;
     }
@@ -110,10 +123,9 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     const notes = [...(fault ? [rulesFaultNote(fault)] : []), ...(safety?.notes ?? [])];
     const warnings = listWarnings(notes, loading, model.parse(''));
     const cluster = document.source.identify?.();
-    copy(yield* renderTicketText(incident, { verdict, set: logSet, cluster, warnings }));
+    copy(yield* renderTicketText(incident, { verdict, set, cluster, warnings }));
   }
 
-  /** Reads the findings at once, because a live tab's next replay consumes their record. */
   private buildExceptionOffer(incident: Incident, verdict: Verdict): ExceptionOffer {
     const { model, ask } = this.context;
     return {

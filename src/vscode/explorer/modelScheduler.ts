@@ -6,6 +6,9 @@ import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { hostSlicing, inSlices, backgroundSlicing, type Steps } from '../../log/collections/slices';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { LoadedLogs } from '../../answers/loaders/logLoader';
+import { secondMs } from '../../log/time/units';
+import { type Clock, systemClock } from '../../sources/clock';
+import { Pace, rowsRest, rulesRest } from '../../answers/loaders/pace';
 
 export interface ModelInput {
   readonly logs: () => LoadedLogs;
@@ -40,12 +43,16 @@ const hostPause = {
 /** A search is diagnosed once it has not changed for this long, so that nothing flashes while a word is typed. */
 const diagnosisDelayMs = 900;
 
+/** A check that is due within this is not called delayed, so that no note flashes. */
+const briefRestMs = secondMs;
+
 /** The lines sent with an overview, and searched for the default selection. */
 export const firstScreenLines = 60;
 
 /**
  * Keeps a model in sync with its logs and search, one job at a time. A search has priority: it
- * suspends the replay and the audit, which then resume.
+ * suspends the replay and the audit, which then resume. While Live is on, the rows and the rules
+ * each rest between their updates.
  */
 export class ModelScheduler {
   /** The logs that the model currently shows. */
@@ -64,13 +71,26 @@ export class ModelScheduler {
   private appliedAt = -Infinity;
   /** Runs while the user may still be typing. */
   private typing: NodeJS.Timeout | undefined;
+  private readonly rows: Pace;
+  private readonly rules: Pace;
+  /** Cancels the timer that ends a rest. */
+  private resting = new AbortController();
+  /** Whether logs were being read when the model last took them. The end of a read does not wait for a rest. */
+  private wasReading = false;
+  private isCheckDelayed = false;
+  /** The callers of `finishCheck`. */
+  private readonly awaitingCheck: (() => void)[] = [];
 
   constructor(
     private readonly model: ExplorerModel,
     private readonly input: ModelInput,
     private readonly slicing = { foreground: hostSlicing, background: backgroundSlicing },
     private readonly pacing = hostPause,
-  ) {}
+    private readonly clock: Pick<Clock, 'sleep'> = systemClock,
+  ) {
+    this.rows = new Pace(rowsRest, slicing.foreground.nowMs);
+    this.rules = new Pace(rulesRest, slicing.foreground.nowMs);
+  }
 
   search(text: string): void {
     this.wantedSearch = text;
@@ -92,7 +112,17 @@ export class ModelScheduler {
   /** The rules have changed. */
   recheckRules(): void {
     this.due.checkRules = true;
+    this.rules.endRest();
     this.proceed();
+  }
+
+  /** Waits until an existing verdict covers all rows, or until the tab closes. */
+  async finishCheck(): Promise<void> {
+    if (this.lifetime.signal.aborted || this.model.facts.verdict === undefined) return;
+    await new Promise<void>((resolve) => {
+      this.awaitingCheck.push(resolve);
+      this.proceed();
+    });
   }
 
   /**
@@ -118,6 +148,16 @@ export class ModelScheduler {
     this.releaseApplied?.();
     this.lifetime.abort();
     this.searching.abort();
+    this.resting.abort();
+    this.releaseAwaitingCheck();
+  }
+
+  private releaseAwaitingCheck(): void {
+    for (const resolve of this.awaitingCheck.splice(0)) resolve();
+  }
+
+  private get state(): ExplorerState {
+    return { ...this.input.state(), isCheckDelayed: this.isCheckDelayed };
   }
 
   private proceed(): void {
@@ -132,7 +172,7 @@ export class ModelScheduler {
         while (this.wantedSearch !== undefined) await this.runSearch(this.wantedSearch);
         const question = this.questions.shift();
         if (question !== undefined) {
-          await question();
+          await this.rows.measure(question);
           continue;
         }
         const job = this.nextJob();
@@ -160,7 +200,7 @@ export class ModelScheduler {
     const { signal } = (this.searching = new AbortController());
     this.wantedSearch = this.failedSearch = undefined;
     try {
-      model.setState(input.state());
+      model.setState(this.state);
       const top = { lines: firstScreenLines, events: this.pacing.events };
       const answer = await inSlices(model.search(text, top), this.slicing.foreground, signal);
       if (answer.hasMoreLines === true) {
@@ -195,35 +235,60 @@ export class ModelScheduler {
   }
 
   private nextJob(): (() => Promise<void>) | undefined {
-    const { due, input, model } = this;
-    const { isReading, canFetch } = input.state();
+    const { due, input, model, rows, rules } = this;
+    const { isReading, canFetch, live } = input.state();
     // Wait for a file to be read, but not for a cluster: it may take minutes, or never end if live.
-    if (due.replay && (canFetch || !(isReading || due.update))) {
-      return async () => {
-        due.replay = false;
-        await this.inBackground(model.replay());
-        due.checkRules = true;
-      };
-    }
+    if (due.replay && (canFetch || !(isReading || due.update)))
+      return () => rows.measure(() => this.replay());
     // Update the model first, or the verdict would briefly warn about unread events that have since been loaded.
     const isOutdated = due.update && this.hasOtherUnread(input.logs());
-    if (due.checkRules && !due.replay && !isReading && !isOutdated) {
-      return async () => {
-        due.checkRules = false;
-        await this.inBackground(
-          model.checkRules(await input.rules(), input.safety?.(model.hasKeyStore)),
-        );
-      };
-    }
+    const canCheck = due.checkRules && !due.replay && !isReading && !isOutdated;
+    const rulesWaitMs = canCheck ? this.rulesRestMs : Infinity;
+    if (rulesWaitMs === 0) return () => rules.measure(() => this.checkRules());
+    if (isReading || !(due.replay || due.checkRules)) this.releaseAwaitingCheck();
+    const mayRowsRest = live === 'on' && !isReading && !this.wasReading && !isOutdated;
+    const rowsWaitMs = !due.update ? Infinity : mayRowsRest ? rows.remainingMs : 0;
     const isEarly =
       isReading &&
       !canFetch &&
       this.slicing.foreground.nowMs() < this.appliedAt + minUpdateIntervalMs;
-    if (due.update) return isEarly ? undefined : () => this.applyLogs();
-    if (this.typing !== undefined || !model.needsDiagnosis) return undefined;
-    return async () => {
-      await this.inBackground(model.diagnose());
-    };
+    if (rowsWaitMs === 0) return isEarly ? undefined : () => rows.measure(() => this.applyLogs());
+    if (this.typing === undefined && model.needsDiagnosis)
+      return () => rows.measure(() => this.inBackground(model.diagnose()));
+    this.proceedAfter(Math.min(rulesWaitMs, rowsWaitMs));
+    return undefined;
+  }
+
+  /** How long the rules still rest. */
+  private get rulesRestMs(): number {
+    const hasVerdict = this.model.facts.verdict !== undefined;
+    const mayRest = this.input.state().live === 'on' && hasVerdict;
+    return mayRest && this.awaitingCheck.length === 0 ? this.rules.remainingMs : 0;
+  }
+
+  private proceedAfter(waitMs: number): void {
+    this.resting.abort();
+    if (waitMs === Infinity) return;
+    this.resting = new AbortController();
+    this.clock.sleep(Math.ceil(waitMs), this.resting.signal).then(
+      () => this.proceed(),
+      () => undefined, // replaced by another timer
+    );
+  }
+
+  private async replay(): Promise<void> {
+    this.due.replay = false;
+    await this.inBackground(this.model.replay());
+    this.due.checkRules = true;
+  }
+
+  private async checkRules(): Promise<void> {
+    const { input, model } = this;
+    this.due.checkRules = false;
+    this.rules.beginRound();
+    await this.inBackground(
+      model.checkRules(await input.rules(), input.safety?.(model.hasKeyStore)),
+    );
   }
 
   private hasOtherUnread({ unread }: LoadedLogs): boolean {
@@ -233,7 +298,12 @@ export class ModelScheduler {
   private async applyLogs(): Promise<void> {
     const { due, input, model, appliedLogs } = this;
     due.update = false;
-    const [read, state] = [input.logs(), input.state()];
+    const read = input.logs();
+    this.rows.beginRound();
+    if (this.wasReading) this.rules.endRest();
+    this.isCheckDelayed = (this.isCheckDelayed && due.checkRules) || this.rulesRestMs > briefRestMs;
+    const { state } = this;
+    this.wasReading = state.isReading;
     if (read.logs !== appliedLogs?.logs || !model.hasClients(read)) {
       // Not abortable: a partial update would leave the model inconsistent.
       await inSlices(
@@ -248,7 +318,8 @@ export class ModelScheduler {
     if (this.hasOtherUnread(read)) due.replay = true;
     const release = this.lifetime.signal.aborted ? undefined : read.hold?.();
     this.releaseApplied?.();
-    [this.appliedLogs, this.releaseApplied] = [read, release];
+    this.appliedLogs = read;
+    this.releaseApplied = release;
     this.wantedSearch ??= this.failedSearch;
     model.setState(state);
   }

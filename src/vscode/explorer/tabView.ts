@@ -30,7 +30,7 @@ export interface ViewContext<Posted = unknown> extends Omit<TabContext, 'send'> 
   readonly copy: (text: string) => void;
   /** Copies the link to a search. */
   readonly copyLink: (search: string) => void;
-  /** Runs long work in slices. Read the model inside `question`: the next replay consumes its record. */
+  /** Runs long work in slices. Read the model inside `question`: the next replay consumes `facts.record`. */
   readonly ask: <Answer>(question: () => Steps<Answer>) => Promise<Answer>;
 }
 

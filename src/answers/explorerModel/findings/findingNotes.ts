@@ -4,8 +4,9 @@ import { formatLevelCounts } from '../../../cluster/findings/rules/ruleWording';
 import type { Verdict } from '../../../cluster/findings/verdict';
 import { joinSentences } from '../../../cluster/phrases';
 import { printable } from '../../../log/text/printable';
+import { secondUsecs } from '../../../log/time/units';
 import { whyNoRecord } from '../../questions/audit';
-import type { ExplorerFacts, ExplorerState } from '../explorerFacts';
+import { type ExplorerFacts, type ExplorerState, findTimeEnds } from '../explorerFacts';
 import { searchAction } from '../overview/emptyState';
 import type { LocatedIncident } from '../overview/locatedIncidents';
 import { plainNote, readRestAction, warningNote } from '../pageNotes';
@@ -15,6 +16,8 @@ import { leaveScopeAction } from '../streamScope';
 import { isEmptySearch, type Search } from '../../../log/search/search';
 
 const maxUntested = 3;
+/** The check may be this far behind the rows without a note. */
+const maxLagUsecs = 10 * secondUsecs;
 
 function openRules(): PageAction {
   return { kind: 'openRules', label: l10n.t('Open the rules file') };
@@ -48,6 +51,27 @@ export function waitingNote({ state }: ExplorerFacts): PageNote {
       ? l10n.t('Reading the logs. The rules are checked after that…')
       : l10n.t('Checking the rules…'),
   );
+}
+
+/** Says up to when the rules have checked, while they rest in Live. */
+export function delayedCheckNotes(
+  { facts: { record } }: Verdict,
+  facts: ExplorerFacts,
+): PageNote[] {
+  const { logs, state, format } = facts;
+  if (state.isCheckDelayed !== true) return [];
+  // An HSM that lags adds events before the last one that was checked.
+  const firstUnchecked = logs
+    .map(({ table }, log) => table.timeUsecs(record.logs[log]?.table.length ?? 0))
+    .filter(Number.isFinite);
+  const checkedUsecs = Math.min(record.lastUsecs, ...firstUnchecked);
+  const [, lastUsecs = checkedUsecs] = findTimeEnds(facts) ?? [];
+  if (!Number.isFinite(checkedUsecs) || lastUsecs - checkedUsecs <= maxLagUsecs) return [];
+  const text = l10n.t(
+    'Checked up to {0}. Newer events are checked within about a minute.',
+    format.full(checkedUsecs, 'seconds'),
+  );
+  return [plainNote(text)];
 }
 
 /** @param fault why the rules file could not be used */

@@ -14,6 +14,7 @@ import { matchesFinding, type LocatedIncident } from '../overview/locatedInciden
 import type { SearchSelection } from '../selection';
 import {
   buildSmallPrint,
+  delayedCheckNotes,
   hiddenNotes,
   verdictLimitNotes,
   rulesFaultNote,
@@ -97,6 +98,7 @@ export class FindingsModel {
       smallPrint: isFolded ? buildSmallPrint(verdict, clear?.note, facts) : undefined,
       notes: [
         ...faults,
+        ...delayedCheckNotes(verdict, facts),
         ...untestedNotes(verdict),
         ...verdictLimitNotes(isFolded ? verdict.warnings : verdict.notes, verdict, facts),
         ...hiddenNotes(open, facts, typed),

@@ -17,13 +17,14 @@ export async function getChosenEvents(
   context: LogContext,
   { takesClients = false } = {},
 ): Promise<ActiveLog> {
+  const tab = context.activeExplorer();
+  await tab?.updateIncidents();
   const chosen = await getActiveLog(
-    context,
+    { ...context, activeExplorer: () => tab },
     vscode.l10n.t('Open an audit log or the explorer first.'),
   );
   const hasOnlyClients =
-    context.activeExplorer()?.hasClientLogs === true &&
-    chosen.logs.every(({ log }) => log.length === 0);
+    tab?.hasClientLogs === true && chosen.logs.every(({ log }) => log.length === 0);
   if (hasOnlyClients && !takesClients)
     throw new HumanError(
       vscode.l10n.t(

@@ -10,9 +10,12 @@ export type FindingsStrings = Readonly<ReturnType<typeof findingsStrings>>;
 export interface ToFindings {
   readonly strings: FindingsStrings;
   readonly findings: FindingsViewModel;
+  /** The number of the verdict, if there is one. The page confirms it with `shown`. */
+  readonly serial?: number | undefined;
 }
 
 export type FromFindings =
+  | { readonly type: 'shown'; readonly serial: number }
   | { readonly type: 'lengths'; readonly lengths: ListLengths }
   | { readonly type: 'review'; readonly incidents: readonly string[] }
   | { readonly type: 'normal' | 'copyText' | 'copyLink'; readonly incident: string };

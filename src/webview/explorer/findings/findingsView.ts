@@ -53,7 +53,7 @@ class FindingsView implements PageView<ToFindings> {
     );
   }
 
-  receive(message: ToFindings): void {
+  receive({ serial, ...message }: ToFindings): void {
     if (JSON.stringify(message) !== JSON.stringify(this.displayed)) {
       const isFirst = this.displayed?.findings.verdict === undefined;
       this.displayed = message;
@@ -62,6 +62,7 @@ class FindingsView implements PageView<ToFindings> {
       this.announce(message);
     }
     this.reveal(message.findings);
+    if (serial !== undefined) this.host.send({ type: 'shown', serial });
   }
 
   expectLink(): void {
