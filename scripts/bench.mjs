@@ -57,6 +57,7 @@ const benches = [
   },
   { name: 'fetch', what: 'fetch 300,000 events beside the AWS CLI, and again from the cache' },
   { name: 'tail', what: 'a soak: 500 events a second for an hour, on a clock that does not wait' },
+  { name: 'week', what: 'the explorer in Live for a week, on a clock that does not wait' },
   {
     name: 'explorer',
     what: 'open, search and scroll 1 GB in a window, beside an empty custom editor and lnav',

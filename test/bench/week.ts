@@ -1,0 +1,135 @@
+/** A cluster's tab in Live for a week, on a clock that skips the waiting. */
+import { setImmediate } from 'node:timers/promises';
+import { ExplorerModel } from '../../src/answers/explorerModel/explorerModel';
+import { FindingsModel } from '../../src/answers/explorerModel/findings/findingsModel';
+import { InventoryModel } from '../../src/answers/explorerModel/inventory/inventoryModel';
+import { StreamIndexes } from '../../src/answers/loaders/streamIndexes';
+import { defaultRules } from '../../src/cluster/findings/rules/rule';
+import { dayMs, hourMs, minuteMs, secondMs } from '../../src/log/time/units';
+import { firstScreenLines, ModelScheduler } from '../../src/vscode/explorer/modelScheduler';
+import { steadyEvent, steadyHsms } from '../fixtures/steadyCluster';
+import { usedMemory } from '../fixtures/usedMemory';
+import { VirtualClock } from '../fixtures/virtualClock';
+import { amount } from './measure';
+import { countWords, printReport, runBench, timeWords } from './report';
+
+const startMs = Date.UTC(2026, 2, 2);
+const stepMs = 2 * secondMs;
+const weekMs = amount(7 * dayMs, 4 * minuteMs);
+/** The end of the week, in which the tab gets every batch. Before that, it catches up only now and then. */
+const measuredMs = amount(10 * minuteMs, minuteMs);
+const catchUpMs = amount(12 * hourMs, minuteMs);
+const maxBytes = 1e9;
+const maxCoreShare = 0.2;
+
+/** What the extension host does for the tab, without the page and the requests to AWS. */
+class LiveTab {
+  readonly clock = new VirtualClock(0);
+  readonly model = new ExplorerModel({ nowMs: () => this.lastMs, locale: 'en-GB' });
+  batches = 0;
+  private readonly streams = new StreamIndexes();
+  private readonly findings = new FindingsModel();
+  private readonly inventories = [
+    new InventoryModel('users', this.model),
+    new InventoryModel('keys', this.model),
+  ];
+  /** Work takes the time that it really takes. */
+  readonly nowMs = (): number => this.clock.nowMs() + performance.now();
+  private readonly slicing = { nowMs: this.nowMs, pause: () => Promise.resolve(), sliceMs: 12 };
+  readonly scheduler = new ModelScheduler(
+    this.model,
+    {
+      logs: () => ({ ...this.streams.indexed, progressText: '' }),
+      state: () => ({ isReading: false, canFetch: true, progressText: '', live: 'on' }),
+      rules: () => Promise.resolve(defaultRules.rules),
+      changed: () => this.show(),
+      logError: failBench,
+    },
+    { foreground: this.slicing, background: this.slicing },
+    { events: Infinity, pause: () => Promise.resolve() },
+    this.clock,
+  );
+
+  get lastMs(): number {
+    return startMs + this.batches * stepMs;
+  }
+
+  /** One event of each HSM. Each is a little older than the one before, so that rows are inserted and not appended. */
+  async receiveBatch(): Promise<void> {
+    const sequence = this.batches++;
+    const lagMs = (hsm: number): number => hsm * 1.1 * stepMs;
+    for (const [hsm, name] of steadyHsms.entries())
+      this.streams.add(name, [steadyEvent(hsm, sequence, this.lastMs - lagMs(hsm))]);
+    await this.streams.index();
+  }
+
+  private show(): void {
+    const { model, scheduler } = this;
+    model.lines(0, firstScreenLines);
+    scheduler.ask(() => this.findings.buildView(model.facts, model.selection)).catch(failBench);
+    for (const inventory of this.inventories)
+      scheduler.ask(() => inventory.count()).catch(failBench);
+  }
+}
+
+function failBench(error: unknown): void {
+  console.error(error);
+  process.exitCode = 1;
+}
+
+function cpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+}
+
+async function runWeek(): Promise<void> {
+  const before = usedMemory();
+  const tab = new LiveTab();
+  while (tab.lastMs < startMs + weekMs - measuredMs) {
+    await tab.receiveBatch();
+    if ((tab.lastMs - startMs) % catchUpMs !== 0) continue;
+    tab.scheduler.update();
+    await tab.clock.sleep(2 * minuteMs);
+  }
+  const begunMs = tab.nowMs();
+  const cpuBeforeMs = cpuMs();
+  for (let dueMs = begunMs; dueMs < begunMs + measuredMs; dueMs += stepMs) {
+    if (dueMs > tab.nowMs()) await tab.clock.sleep(dueMs - tab.nowMs());
+    await tab.receiveBatch();
+    tab.scheduler.update();
+    await setImmediate();
+  }
+  const share = (cpuMs() - cpuBeforeMs) / (tab.nowMs() - begunMs);
+  await tab.clock.sleep(2 * minuteMs);
+  const bytes = usedMemory() - before;
+  const peak = 1024 * process.resourceUsage().maxRSS;
+  const sent = tab.batches * steadyHsms.length;
+  const { events, verdict } = tab.model.facts;
+  const checked = verdict?.facts.record.logs.reduce((sum, { table }) => sum + table.length, 0);
+  tab.scheduler.dispose();
+  if (events.length !== sent || checked !== sent)
+    throw new Error(`Of ${sent} events, ${events.length} are shown and ${checked} checked.`);
+  printReport(
+    'A week of Live',
+    [
+      `Three HSMs log an event every two seconds each: ${countWords(sent)} events in ${countWords(tab.batches)} batches.`,
+      `The processor time is that of the last ${timeWords(measuredMs)}, the costliest of the last day.`,
+    ],
+    [
+      {
+        what: 'Memory kept at the end',
+        measured: `${countWords(bytes / 1e6)} MB`,
+        goal: { words: 'under 1 GB', met: bytes < maxBytes },
+      },
+      { what: 'Kept for each event', measured: `${countWords(bytes / sent)} bytes` },
+      { what: 'Peak resident size', measured: `${countWords(peak / 1e6)} MB` },
+      {
+        what: 'Share of a core',
+        measured: `${countWords(100 * share)} %`,
+        goal: { words: `under ${100 * maxCoreShare} %`, met: share < maxCoreShare },
+      },
+    ],
+  );
+}
+
+runBench(runWeek);
