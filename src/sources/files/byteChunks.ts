@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { constants, openSync, readFileSync, statSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
 import * as l10n from '@vscode/l10n';
@@ -24,6 +24,17 @@ export async function* readFileChunks(
     // Going through the thread pool takes ten times as long as the read itself.
     signal?.throwIfAborted();
     yield readFileSync(path);
+    return;
+  }
+  if (known.isFIFO() && process.pid === 1) {
+    // No signal kills a container's first process, and its exit would wait for a read in the thread pool.
+    const { Socket } = process.getBuiltinModule('node:net');
+    const fd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+    yield* new Socket({
+      fd,
+      writable: false,
+      ...(signal && { signal }),
+    }) as AsyncIterable<Uint8Array>;
     return;
   }
   const file = await open(path);

@@ -92,15 +92,23 @@ describe('the command line in a container', () => {
     assert.deepEqual([status, run('explain', 'CN_LOGIN').status], [2, 0]);
   });
 
-  for (const [signal, code] of [
-    ['SIGTERM', 143],
-    ['SIGINT', 130],
+  for (const [signal, code, input] of [
+    ['SIGTERM', 143, '-'],
+    ['SIGTERM', 143, '<(cat)'],
+    ['SIGINT', 130, '-'],
   ] as const) {
-    it(`exits with ${code} on ${signal} as the first process @slow`, async function () {
+    it(`exits with ${code} on ${signal} as the first process, while it waits for ${input} @slow`, async function () {
       const namespace = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child'];
       if (spawnSync('unshare', [...namespace, 'true']).status !== 0)
         skip(this, 'unshare cannot create a process namespace');
-      const child = spawn('unshare', [...namespace, process.execPath, program, 'decode', '-']);
+      const child = spawn('unshare', [
+        ...namespace,
+        'bash',
+        '-c',
+        `exec "$0" "$1" decode ${input}`,
+        process.execPath,
+        program,
+      ]);
       // The second output shows that the command has finished loading.
       for (const seed of [1, 2]) {
         child.stdin.write(auditLogText(20, seed));
