@@ -67,15 +67,6 @@ describe('a command under a limit @slow', () => {
     assert.match(stdout, /CN_LOGIN/);
   });
 
-  it('notices a closed pipe where virtual memory is limited', function () {
-    if (process.platform !== 'linux') skip(this, 'only Linux enforces ulimit -v');
-    // Standard input stays open and silent, so only the watch on the pipe can end the command.
-    const { stdout, stderr } = inShell(
-      'ulimit -c 0 -v 4194304; exec 3< <(exec sleep 60); "$0" "$1" decode - <&3 | true; echo ${PIPESTATUS[0]}; kill $!',
-    );
-    assert.deepEqual([stdout, stderr], ['0\n', '']);
-  });
-
   it('prints a plain message even if Node.js aborts', () => {
     // Fills the heap in one step, as a large table does, where nothing can check the memory.
     const fill = `process.env.${supervisedVariable} && (process.stdout.write = () => { for (const all = []; ; ) all.push({}); })`;

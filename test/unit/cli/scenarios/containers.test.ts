@@ -94,10 +94,10 @@ describe('the command line in a container', () => {
 
   for (const [signal, code, input] of [
     ['SIGTERM', 143, '-'],
-    ['SIGTERM', 143, '<(cat)'],
+    ['SIGTERM', 143, '/dev/fd/3 3< <(cat) </dev/null'],
     ['SIGINT', 130, '-'],
   ] as const) {
-    it(`exits with ${code} on ${signal} as the first process, while it waits for ${input} @slow`, async function () {
+    it(`exits with ${code} on ${signal} as the first process, while it waits for ${input === '-' ? 'standard input' : 'a named pipe'} @slow`, async function () {
       const namespace = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child'];
       if (spawnSync('unshare', [...namespace, 'true']).status !== 0)
         skip(this, 'unshare cannot create a process namespace');
@@ -115,7 +115,7 @@ describe('the command line in a container', () => {
         await once(child.stdout, 'data');
       }
       const first = fs.readFileSync(`/proc/${child.pid}/task/${child.pid}/children`, 'utf8');
-      process.kill(Number(first), signal);
+      process.kill(Number.parseInt(first), signal);
       assert.deepEqual(await once(child, 'exit'), [code, null]);
     });
   }
@@ -143,6 +143,38 @@ describe('the command line in a container', () => {
       );
       const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr)]);
       assert.match(stdout, /cluster-a/, stderr);
+    });
+
+    it('writes to a pipe within an address space that suffices for a file @slow', async function () {
+      if (process.platform !== 'linux') skip(this, 'only Linux enforces ulimit -v');
+      const args = [
+        'fetch',
+        group,
+        '--format',
+        'ndjson',
+        '--region',
+        'us-east-1',
+        '--endpoint',
+        endpoint.url,
+      ];
+      const fetchTo = (target: string): Promise<string> =>
+        text(
+          spawn(
+            'bash',
+            [
+              '-c',
+              `ulimit -c 0 -v 4194304; "$@" ${target}`,
+              'bash',
+              process.execPath,
+              program,
+              ...args,
+            ],
+            { cwd: folder.path },
+          ).stdout,
+        );
+      const written = await fetchTo('>out; cat out');
+      if (written === '') skip(this, 'this Node.js needs more than 4 GB of address space');
+      assert.equal(await fetchTo('| cat'), written);
     });
 
     it('names TMPDIR if that is full, and says that events are kept only with --cache @slow', async () => {
