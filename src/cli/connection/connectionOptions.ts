@@ -1,7 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { parseAmount } from '../../cluster/findings/rules/values';
 import { printable, quoted } from '../../log/text/printable';
-import { buildClientSettings } from '../../sources/cloudwatch/calls/clientSettings';
+import {
+  buildClientSettings,
+  type SocketPool,
+} from '../../sources/cloudwatch/calls/clientSettings';
 import { RequestLog } from '../../sources/cloudwatch/calls/requestLog';
 import { CloudWatchSource } from '../../sources/cloudwatch/cloudWatchSource';
 import type { ProcessInput } from '../../sources/cloudwatch/credentials/credentialProcess';
@@ -144,6 +147,9 @@ function printOnce(io: Pick<Io, 'complain'>, message: string): void {
   messages.add(message);
 }
 
+/** One for each run, because a server connects again for every reading. */
+const socketPools = new WeakMap<object, SocketPool>();
+
 /**
  * Connects to CloudWatch. Prompts on the terminal if the profile needs an MFA code.
  * @param signal cancels the prompt
@@ -166,7 +172,8 @@ export async function connectToCloudWatch(
   const settings = environmentProxy();
   const proxy = () => (hasProxy(settings) ? proxyChoice(() => settings) : undefined);
   const requestLog = args.values.debug === true ? requestLogOf(io) : undefined;
-  const options = { mfa: sessionsOf(io, signal), proxy, requestLog };
+  const sockets = getOrAdd(socketPools, io, (): SocketPool => new Map());
+  const options = { mfa: sessionsOf(io, signal), proxy, requestLog, sockets };
   if (io.ask && signIn === 'process' && !found?.asksForMfa) {
     // Later, the progress line would erase the process's prompt.
     const { credentials } = await buildClientSettings(connection, options);

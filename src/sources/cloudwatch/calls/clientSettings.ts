@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { AwsCredentialIdentityProvider, MetadataBearer, MiddlewareStack } from '@smithy/types';
+import { getOrAdd } from '../../../log/collections/maps';
 import { MfaSessions } from '../credentials/mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
 import { noEndpointVariants, type ServiceConnection } from './serviceConnection';
@@ -28,7 +29,15 @@ export interface ClientOptions {
    * Code patches with its own proxy.
    */
   readonly proxy?: (() => ProxyChoice | undefined) | undefined;
+  /** Without it, each client keeps sockets of its own open. With it, the proxy must not change. */
+  readonly sockets?: SocketPool;
 }
+
+/** The agents that several clients share, by the bundle of certificates that they add. */
+export type SocketPool = Map<string | undefined, Promise<object | undefined>>;
+
+/** As the SDK's own agents, but an idle socket is closed: the network may have changed by the next request. */
+const sharedAgentOptions = { keepAlive: true, maxSockets: 50, timeout: 60_000 };
 
 /**
  * Returns the configuration for every SDK client of a connection. Certificates are always verified,
@@ -36,17 +45,29 @@ export interface ClientOptions {
  */
 export async function buildClientSettings(
   connection: ServiceConnection,
-  { mfa = new MfaSessions(), proxy, renewals, credentials, requestLog }: ClientOptions = {},
+  {
+    mfa = new MfaSessions(),
+    proxy,
+    renewals,
+    credentials,
+    requestLog,
+    sockets,
+  }: ClientOptions = {},
 ) {
   const { region, profile, endpoint } = connection;
   const { own } = await readProfileSettings(profile);
   const setting = (name: string) => nonEmpty(process.env[`AWS_${name.toUpperCase()}`]) ?? own[name];
+  const ca = await loadCertificates(setting('ca_bundle'));
+  const choice = proxy?.();
+  const createShared = () =>
+    choice ? createAgents(choice, ca) : Promise.resolve(createDirectAgents(ca));
+  const agents = sockets ? getOrAdd(sockets, ca?.at(-1), createShared) : createAgents(choice, ca);
   const transport = {
     requestHandler: {
       ...timeouts,
       // This timer also runs while VS Code finds the proxy, loads certificates and authenticates.
       connectionTimeout: connection.byOptions === true ? 4_000 : 15_000,
-      ...(await createAgents(proxy?.(), await loadCertificates(setting('ca_bundle')))),
+      ...(await agents),
     },
     useFipsEndpoint: setting('use_fips_endpoint')?.toLowerCase() === 'true',
     useDualstackEndpoint: setting('use_dualstack_endpoint')?.toLowerCase() === 'true',
@@ -110,6 +131,15 @@ async function createAgents(choice: ProxyChoice | undefined, ca: string[] | unde
   const { ProxyAgent } = await import(/* webpackChunkName: "proxy" */ './proxyAgents.js');
   const agent = new ProxyAgent(choice, ca);
   return { httpAgent: agent, httpsAgent: agent };
+}
+
+function createDirectAgents(ca: string[] | undefined): object {
+  const http = process.getBuiltinModule('node:http');
+  const https = process.getBuiltinModule('node:https');
+  return {
+    httpAgent: new http.Agent(sharedAgentOptions),
+    httpsAgent: new https.Agent({ ...sharedAgentOptions, ca }),
+  };
 }
 
 /**

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
@@ -485,6 +486,21 @@ describe('the MCP server', () => {
       const [cache = ''] = readdirSync(temporary);
       await stopAll();
       assert.ok(cache !== '' && !existsSync(path.join(temporary, cache)));
+    });
+
+    it('opens no more sockets for each reading @slow', async () => {
+      let nowMs = Date.now();
+      const assistant = await start(operands, { clock: { ...systemClock, nowMs: () => nowMs } });
+      let sockets = 0;
+      const count = (): number => sockets++;
+      subscribe('net.server.socket', count);
+      try {
+        for (let reading = 0; reading < 8; reading++, nowMs += 61_000)
+          await assistant.page('findings');
+      } finally {
+        unsubscribe('net.server.socket', count);
+      }
+      assert.ok(sockets > 0 && sockets < 16, `${sockets} sockets`);
     });
 
     it('reuses a read that took longer than a minute, without starting another @slow', async () => {
