@@ -1,3 +1,4 @@
+import { getOrAdd, groupBy } from '../../log/collections/maps';
 import { lastNotAbove } from '../../log/collections/binarySearch';
 import type { EventColumn } from '../../log/export/decodedColumns';
 import type { Verdict, VerdictEnd } from '../../cluster/findings/verdict';
@@ -99,12 +100,16 @@ export function findLogsEnd(facts: ExplorerFacts): Exclude<VerdictEnd, 'period'>
   return canFetch && isOld !== true && !unread.some(({ to }) => to > last) ? 'now' : 'log';
 }
 
+/** Each HSM is looked up, and an old cluster has thousands. */
+const logsByStream = new WeakMap<object, ReadonlyMap<string | undefined, readonly ExploredLog[]>>();
+
 /** The times that were not read of an HSM. A chosen stream is read further than the others. */
 export function unreadTimesOfHsm(
   { logs, state }: ExplorerFacts,
   hsm: string,
 ): readonly UsecsRange[] {
-  return logs.find(({ stream }) => stream === hsm)?.unread ?? state.unread ?? [];
+  const byStream = getOrAdd(logsByStream, logs, () => groupBy(logs, ({ stream }) => stream));
+  return byStream.get(hsm)?.[0]?.unread ?? state.unread ?? [];
 }
 
 /** The times that were not read of the streams that a search shows. */

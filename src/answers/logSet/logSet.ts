@@ -7,7 +7,6 @@ import { SenderLookup } from '../../cluster/record/senderLookup';
 import type { NamedListing } from '../../log/listings/listing';
 import { atOnce, type Steps } from '../../log/collections/slices';
 import { EventTable } from '../../log/table/eventTable';
-import { streamsOf } from '../../log/table/pieceTally';
 import { printable } from '../../log/text/printable';
 import { HumanError } from '../../sources/humanError';
 import { toRecordLog, clustersOf, type NamedLog } from '../input/namedLog';
@@ -25,10 +24,8 @@ import { findCopiedLogs, isUnnamed, type Overlap, findOverlap, withHsmNames } fr
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 import { needsLabels, type Search } from '../../log/search/search';
 import { msToUsecs } from '../../log/time/units';
+import { countHsms, explainHsmLimit, type HsmCounts } from './hsmLimits';
 import { withLabels } from './labelSearch';
-
-/** Bounds the replay, which compares each user and key with each HSM. A cluster has at most 28 at a time. */
-const maxHsms = 1000;
 
 /**
  * Logs that are read together. Every front end merges and replays logs through this class, and asks
@@ -37,7 +34,7 @@ const maxHsms = 1000;
  */
 export class LogSet {
   private overlap: Overlap | undefined;
-  private hasFewHsms: boolean | undefined;
+  private countedHsms: HsmCounts | undefined;
   private replayed: ClusterRecord | undefined;
   private timed: ClusterRecord | undefined;
   private cachedNotes: readonly Note[] | undefined;
@@ -98,14 +95,15 @@ export class LogSet {
         other,
       );
     }
+    return explainHsmLimit(this.hsmCounts);
+  }
+
+  get hsmCounts(): HsmCounts {
+    if (this.countedHsms !== undefined) return this.countedHsms;
+    const counts = countHsms(this.logs.map(toRecordLog));
     // The objects of an archive count as one HSM each until their events are compared.
-    const areFew = (logs: readonly RecordLog[]): boolean => countHsms(logs) <= maxHsms;
-    this.hasFewHsms ??= areFew(this.logs.map(toRecordLog)) || areFew(atOnce(this.recordLogs()));
-    if (this.hasFewHsms) return undefined;
-    return l10n.t(
-      'These logs come from more than {0} HSMs, too many for one cluster. A file that names no HSM counts as one: name it after its HSM.',
-      maxHsms,
-    );
+    const isFew = explainHsmLimit(counts) === undefined;
+    return (this.countedHsms = isFew ? counts : countHsms(atOnce(this.recordLogs())));
   }
 
   /** The events in time order. */
@@ -254,14 +252,6 @@ export class LogSet {
 export function listUnreadReasons(log: NamedLog): readonly string[] {
   const { input, missing } = log;
   return [input?.unread ?? [], missing ?? [], isUntimed(log) ? untimedMessage() : []].flat();
-}
-
-/** Counts the HSMs, except those guessed from partitions, of which there are at most 255. */
-function countHsms(logs: readonly RecordLog[]): number {
-  const hsms = logs.flatMap(({ table, name, streamOf }) =>
-    streamOf === undefined ? Array.from(streamsOf(table), (stream) => stream ?? name) : [],
-  );
-  return new Set(hsms).size;
 }
 
 function untimedMessage(): string {

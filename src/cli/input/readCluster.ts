@@ -17,11 +17,12 @@ import { allTime, toMsRange } from '../../sources/model/timeRange';
 import { formatOption, sampleOption, validateFiles } from '../options/inputOptions';
 import type { LogSet } from '../../answers/logSet/logSet';
 import { listedAtOption, buildListedSet } from './listings';
-import type { NamedLog } from '../../answers/input/namedLog';
+import { isFromLogGroup, type NamedLog } from '../../answers/input/namedLog';
 import { whyNoRecord } from '../../answers/questions/audit';
 import { readLog } from '../../answers/input/readLog';
 import type { LastEvents } from '../../sources/fetch/newestEvents';
 import { TextSpill } from '../../sources/files/textSpill';
+import { maxNamedHsms } from '../../answers/logSet/hsmLimits';
 import { periodOptions, resolvePeriod } from './periodOptions';
 import { atOnce } from '../../log/collections/slices';
 import { findTypedConflict, possiblePeriods } from '../options/period';
@@ -177,6 +178,13 @@ export async function readLogSet(
   return set;
 }
 
+/** `--since` alone does not help, since earlier events are read to show what is routine. */
+function fetchAdvice(): string {
+  return l10n.t(
+    'To save them, run “cloudhsm-logs fetch GROUP --since 90d --format ndjson -o recent.ndjson”.',
+  );
+}
+
 export interface ReplayedCluster {
   readonly set: LogSet;
   readonly record: ClusterRecord;
@@ -199,6 +207,8 @@ export async function readCluster(
   const { refusal } = set;
   if (refusal !== undefined) {
     printNote(io, refusal);
+    if (set.hsmCounts.named > maxNamedHsms && set.logs.some(isFromLogGroup))
+      printNote(io, fetchAdvice());
     return undefined;
   }
   const record = runWithStatus(set.record(), l10n.t('Replaying the events'), io);

@@ -44,6 +44,10 @@ export class ClusterRecord {
   readonly senderVersion: object;
   readonly logins: LoginList;
   readonly keys: KeyEntries;
+  /** The time of the first event, Unix µs; Infinity if no event has a time. */
+  readonly firstUsecs: number = Infinity;
+  /** The time of the last event, Unix µs; -Infinity if no event has a time. */
+  readonly lastUsecs: number = -Infinity;
   private cachedNames: ClusterNames | undefined;
 
   /**
@@ -60,6 +64,10 @@ export class ClusterRecord {
     const { logins, keys } = replay.tables;
     this.logins = new LoginList(logins.all);
     this.keys = new KeyEntries(keys.all);
+    for (const { firstUsecs, lastUsecs } of this.hsms) {
+      if (firstUsecs < this.firstUsecs) this.firstUsecs = firstUsecs;
+      if (lastUsecs > this.lastUsecs) this.lastUsecs = lastUsecs;
+    }
   }
 
   /** The labels and other facts that listings give its keys and users. */
@@ -128,11 +136,11 @@ export class ClusterRecord {
 
   /** Whether an HSM is only guessed from the events of one file. It may be of another cluster. */
   isGuessed(hsm: string): boolean {
-    return this.replay.isGuessed(hsm);
+    return this.replay.guessed.has(hsm);
   }
 
   get hasGuessedHsms(): boolean {
-    return this.hsms.some(({ name }) => this.isGuessed(name));
+    return this.replay.hasGuessedHsms;
   }
 
   /** Whether sequence numbers are skipped on an HSM that is only guessed. */
@@ -143,22 +151,6 @@ export class ClusterRecord {
   /** Whether the log starts at the cluster's initialisation, so that no key or user predates it. */
   get isFromStart(): boolean {
     return this.tables.keys.isFromStart;
-  }
-
-  /** The time of the first event, Unix µs; Infinity if no event has a time. */
-  get firstUsecs(): number {
-    return this.hsms.reduce(
-      (least, { firstUsecs }) => (firstUsecs < least ? firstUsecs : least),
-      Infinity,
-    );
-  }
-
-  /** The time of the last event, Unix µs; -Infinity if no event has a time. */
-  get lastUsecs(): number {
-    return this.hsms.reduce(
-      (most, { lastUsecs }) => (lastUsecs > most ? lastUsecs : most),
-      -Infinity,
-    );
   }
 
   /** The time of an HSM's last event at or before `timeUsecs`, or null. */

@@ -8,7 +8,7 @@ import { printable } from '../../../log/text/printable';
 import { type MsRange, msToUsecs, usecsToMs } from '../../../log/time/units';
 import type { HsmLane } from './laneLimit';
 import { toPlainText } from '../viewModel';
-import { addTo } from '../../../log/collections/maps';
+import { addTo, groupBy } from '../../../log/collections/maps';
 import { markLabelOf, thinMarks } from './historyMarks';
 import type { Hsm } from '../../../cluster/record/tables/hsms';
 import { isOnHsm, type Lifetime } from '../../../cluster/record/tables/presence';
@@ -32,6 +32,7 @@ export function buildHsmLanes(
 ): readonly HsmLane[] {
   const { missing, state, format } = facts;
   const { currentHsms } = state;
+  const missingByHsm = groupBy(missing, ({ hsm }) => hsm);
   // A silent HSM has no gap, so its lane goes on, unless it is gone or only guessed.
   const endOf = ({ name, endedUsecs, lastUsecs }: Hsm): number =>
     endedUsecs ??
@@ -48,10 +49,7 @@ export function buildHsmLanes(
     .map((hsm) => {
       const spans: [number, number][] = [];
       let from = hsm.firstUsecs;
-      const breaks = [
-        ...missing.filter((gap) => gap.hsm === hsm.name),
-        ...unreadTimesOfHsm(facts, hsm.name),
-      ];
+      const breaks = [...(missingByHsm.get(hsm.name) ?? []), ...unreadTimesOfHsm(facts, hsm.name)];
       for (const gap of breaks.sort((one, other) => one.from - other.from)) {
         if (gap.from > endOf(hsm)) break;
         if (gap.from >= from) spans.push([inSpan(from), inSpan(gap.from)]);

@@ -47,9 +47,10 @@ export class TableLines {
       .toSorted((one, other) => one.timeUsecs - other.timeUsecs)
       .map((edge) => ({ fold: this.firstFrom(edge.timeUsecs), edge, day: dayOf(edge.timeUsecs) }));
     // A gap may fall on a day without shown events.
+    const shownDays = new Set(gaps.length === 0 ? [] : days.map(({ time }) => dayOf(time)));
     for (const { fold, day } of gaps) {
-      if (!days.some(({ time }) => dayOf(time) === day))
-        days.push({ from: fold, to: fold, time: day });
+      if (!shownDays.has(day)) days.push({ from: fold, to: fold, time: day });
+      shownDays.add(day);
     }
     days.sort((one, other) => one.time - other.time);
     const cuts = [
@@ -60,9 +61,10 @@ export class TableLines {
     for (const { from, to, time } of days) {
       this.add(1, () => ({ kind: 'day', timeUsecs: time }));
       const parts: (() => void)[] = [];
+      const today = gaps.length === 0 ? NaN : dayOf(time);
       let next = from;
       for (const { fold, edge, day } of cuts) {
-        const isHere = edge === undefined ? fold >= from && fold < to : day === dayOf(time);
+        const isHere = edge === undefined ? fold >= from && fold < to : day === today;
         if (!isHere) continue;
         const first = next;
         if (fold > first) parts.push(() => this.addFolds(first, fold));

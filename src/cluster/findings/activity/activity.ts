@@ -68,6 +68,7 @@ export class Activity implements Act {
   /** For logins, the index of each among the record's logins. */
   private readonly logins = new IntegerList();
   private knownKeys: Int32Array | undefined;
+  private knownDays: Activity['perDay'] | undefined;
 
   constructor(
     private readonly facts: RecordFacts,
@@ -103,6 +104,7 @@ export class Activity implements Act {
     if (login !== none) this.logins.add(login);
     this.refs.add(ref);
     this.timeList.add(timeUsecs);
+    this.knownDays = undefined;
   }
 
   get count(): number {
@@ -129,6 +131,7 @@ export class Activity implements Act {
 
   /** The UTC days that have acts, each by its start in Unix µs. */
   get perDay(): readonly { readonly dayStartUsecs: number; readonly count: number }[] {
+    if (this.knownDays !== undefined) return this.knownDays;
     const days = [];
     for (let from = 0; from < this.count;) {
       const start = dayOf(this.usecsAt(from)) * dayUsecs;
@@ -136,7 +139,7 @@ export class Activity implements Act {
       days.push({ dayStartUsecs: start, count: to - from });
       from = to;
     }
-    return days;
+    return (this.knownDays = days);
   }
 
   private copyAct(from: Activity, index: number): void {

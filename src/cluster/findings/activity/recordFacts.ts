@@ -9,6 +9,7 @@ import { findUserLoss } from '../../record/lostUsers';
 import { logOf, noEvent, type EventRef, rowOf } from '../../record/recordLog';
 import { hsmOfRow } from '../../record/replay/bootEvents';
 import { IntegerList, RowViews } from '../../record/tables/columns';
+import { HsmTenures } from '../../record/hsmTenures';
 import { copyDelayUsecs } from '../../record/tables/copies';
 import { Unsuccessful } from '../../record/tables/eventLists';
 import type { HsmGap, Hsm } from '../../record/tables/hsms';
@@ -50,6 +51,9 @@ export class RecordFacts {
   readonly receivedCopies = new Set<EventRef>();
   /** The extractions of keys that had just been created. Clients do that only if the cluster has other HSMs. */
   readonly newKeyExtractions: EventRef[] = [];
+  private tenures: HsmTenures | undefined;
+  /** The HSMs whose logs lack their beginning. */
+  private cutHsms: ReadonlySet<string> | undefined;
   private readonly gapLists = new Map<string | undefined, GapList>();
   private usersByName: ReadonlyMap<string, readonly UserEntry[]> | undefined;
   /** The last moment of the audited period, at which state is evaluated. */
@@ -215,9 +219,8 @@ export class RecordFacts {
 
   /** The HSMs that are in the cluster at a time. */
   hsmsAt(timeUsecs: number): readonly Hsm[] {
-    return this.record.hsms.filter(
-      (hsm) => hsm.firstUsecs <= timeUsecs && this.endUsecsOf(hsm) > timeUsecs,
-    );
+    this.tenures ??= new HsmTenures(this.record.hsms, (hsm) => this.endUsecsOf(hsm));
+    return this.tenures.at(timeUsecs);
   }
 
   /** The time of an HSM's end marker, or else of its deletion in CloudTrail; Infinity without either. */
@@ -263,7 +266,8 @@ export class RecordFacts {
 
   /** Whether the start of an HSM's log is missing. Such an HSM is treated as older than the log. */
   lacksBeginning({ name }: Hsm): boolean {
-    return this.record.gaps.some((gap) => gap.isBeginning && gap.hsm === name);
+    this.cutHsms ??= new Set(this.record.gaps.flatMap((gap) => (gap.isBeginning ? gap.hsm : [])));
+    return this.cutHsms.has(name);
   }
 
   /** The gaps that overlap an inclusive time range. */

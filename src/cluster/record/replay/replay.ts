@@ -53,6 +53,8 @@ export class Replay implements EventVisitor {
   gaps: readonly HsmGap[] = [];
   /** Replaced whenever new events change the sender of earlier commands. */
   senderVersion = {};
+  /** See `ClusterRecord.isMixed`. */
+  isMixed = false;
   /** See `ClusterRecord.isOutOfOrder`. */
   isOutOfOrder = false;
   /** With generated names for unnamed HSMs that can be distinguished. */
@@ -64,6 +66,9 @@ export class Replay implements EventVisitor {
   private isReading = false;
   /** By log number. */
   private readonly unnamed: UnnamedHsms[] = [];
+  /** The HSMs whose names were made up for a partition. */
+  guessed: ReadonlySet<string | undefined> = new Set();
+  hasGuessedHsms = false;
   private readonly boots = new Map<string, ReplayBoot>();
   private readonly hsms = new Map<string, HsmEntry>();
   /** The HSMs that are known by their log stream or id, not only by the name of a file. */
@@ -97,6 +102,7 @@ export class Replay implements EventVisitor {
     const firstHsm = (one: RecordLog | undefined): string | undefined => one?.streamOf?.(0);
     if (this.logs.some((log, index) => firstHsm(log) !== firstHsm(logs[index]))) return false;
     this.logs = logs;
+    this.guessed = new Set(this.unnamed.flatMap(({ names }) => [...names]));
     const from = logs.map((_, log) => this.progress[log]?.rows ?? 0);
     const events = yield* groupEventsByBoot(logs, from);
     if (this.progress.length > 0 && !events.every((one) => this.follows(one))) return false;
@@ -177,8 +183,9 @@ export class Replay implements EventVisitor {
       parts.flatMap(([id, own]) => (isWidespread(own.length, this.counts.get(id) ?? 0) ? own : [])),
     );
     // Where one HSM's log follows another's, a gap lies between neighbouring events and is no guess.
+    const interleaved = this.unnamed.filter(({ isInterleaved }) => isInterleaved);
     const isGuess = ({ hsm }: HsmGap): boolean =>
-      this.unnamed.some((log) => log.isInterleaved && log.hasNamed(hsm));
+      this.guessed.has(hsm) && interleaved.some(({ names }) => names.has(hsm));
     return this.tables.gaps
       .filter((gap) => !isMixed || identified.has(gap.hsm))
       .map((gap): HsmGap => (filtered.has(gap) ? { ...gap, looksFiltered: true } : gap))
@@ -265,21 +272,15 @@ export class Replay implements EventVisitor {
       const boot = new ReplayBoot(entry, rebootCounter, isOneHsm, this.tables.logins.hsmLogins);
       boot.aheadUsecs = this.clocks.aheadOf(id);
       entry.isMixed ||= !isOneHsm;
-      if (hsmIdIn(hsm) === hsm || (isNamed && !this.isGuessed(hsm))) this.identified.add(hsm);
+      this.hasGuessedHsms ||= this.guessed.has(hsm);
+      if (hsmIdIn(hsm) === hsm || (isNamed && !this.guessed.has(hsm))) this.identified.add(hsm);
       return boot;
     };
     let boot = getOrAdd(this.boots, id, create);
+    this.isMixed ||= !boot.isOneHsm;
     if (sinceUsecs === undefined) return boot;
     while (boot.renumbered !== undefined) ({ boot } = boot.renumbered);
     return (boot.renumbered = { sinceUsecs, boot: create() }).boot;
-  }
-
-  isGuessed(hsm: string): boolean {
-    return this.unnamed.some((log) => log.hasNamed(hsm));
-  }
-
-  get isMixed(): boolean {
-    return [...this.boots.values()].some(({ isOneHsm }) => !isOneHsm);
   }
 
   /** The HSM boot that an event belongs to; undefined if the log mixes several HSMs. */

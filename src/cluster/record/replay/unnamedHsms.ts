@@ -37,7 +37,8 @@ export class UnnamedHsms {
   private switches = 0;
   /** The first row of each partition. */
   private readonly seen = new Map<number, number>();
-  private names: ReadonlySet<string | undefined> = new Set();
+  /** The names that were made up for the partitions of this log. */
+  names: ReadonlySet<string | undefined> = new Set();
   /** The row count, partition count and result of the last check. */
   private lastCheck = { rows: 0, bytes: 0, areHsms: false };
 
@@ -73,11 +74,6 @@ export class UnnamedHsms {
     );
     this.names = new Set(Array.from(this.seen.keys(), (byte) => names[byte]));
     return { ...log, streamOf: (row) => names[this.partitions[row] ?? 0] };
-  }
-
-  /** Whether an HSM's name was made up for a partition of this log. */
-  hasNamed(hsm: string): boolean {
-    return this.names.has(hsm);
   }
 
   get isInterleaved(): boolean {

@@ -1,4 +1,4 @@
-import type { Restore, Hsm } from './hsms';
+import type { Backup, Restore, Hsm } from './hsms';
 import type { EventRef } from '../recordLog';
 
 /** An observation that a user or key is, or is not, on an HSM. */
@@ -29,33 +29,49 @@ export interface Lifetime {
   readonly keptOn: readonly Hsm[];
   /** Whether backups include it. */
   readonly isBackedUp: boolean;
+  /** Caches whether the backups of ended HSMs have it, if it is asked about often. */
+  readonly inBackups?: Map<Backup, boolean>;
 }
 
 /** Whether an HSM holds a user or a key at a time, as far as the log shows. */
 export function isOnHsm(lifetime: Lifetime, hsm: Hsm, timeUsecs: number): boolean {
-  const { ended, marks, keptOn } = lifetime;
-  // Each turn goes back to the backup that the HSM was restored from.
-  while (hsm.endedUsecs === undefined || hsm.endedUsecs > timeUsecs) {
-    const mark = lastMark(marks, hsm, timeUsecs);
-    const restore = lastRestore(hsm, timeUsecs);
-    const since = Math.max(mark?.timeUsecs ?? -Infinity, restore?.atUsecs ?? -Infinity);
-    // A deletion applies here too, unless the HSM was later restored from an older backup.
-    if (
-      ended !== undefined &&
-      ended.timeUsecs <= timeUsecs &&
-      ended.timeUsecs >= since &&
-      !keptOn.includes(hsm)
-    )
-      return false;
-    if (mark?.timeUsecs === since) return mark.isThere;
-    if (restore === undefined || restore.backup === 'nothing' || !lifetime.isBackedUp) return false;
-    // In a log with a wrong name or clock, the last backup may be later than the restore.
-    if (restore.backup === 'cluster' || restore.backup.atUsecs >= restore.atUsecs)
-      return isAlive(lifetime, restore.atUsecs);
-    ({ hsm, atUsecs: timeUsecs } = restore.backup);
-    if (predatesLog(lifetime, timeUsecs)) return true;
+  let answer = askHsm(lifetime, hsm, timeUsecs);
+  if (typeof answer === 'boolean') return answer;
+  const { inBackups } = lifetime;
+  let settled: Backup | undefined;
+  // Each turn goes back to the backup that an HSM was restored from. An old cluster has thousands in a row.
+  while (typeof answer !== 'boolean') {
+    const backup: Backup = answer;
+    if (backup.hsm.endedUsecs !== undefined) settled ??= backup;
+    answer =
+      inBackups?.get(backup) ??
+      (predatesLog(lifetime, backup.atUsecs) || askHsm(lifetime, backup.hsm, backup.atUsecs));
   }
-  return false;
+  if (settled !== undefined) inBackups?.set(settled, answer);
+  return answer;
+}
+
+/** Whether an HSM's own log shows that it holds a user or key, or else the backup that decides it. */
+function askHsm(lifetime: Lifetime, hsm: Hsm, timeUsecs: number): boolean | Backup {
+  if (hsm.endedUsecs !== undefined && !(hsm.endedUsecs > timeUsecs)) return false;
+  const { ended, marks, keptOn } = lifetime;
+  const mark = lastMark(marks, hsm, timeUsecs);
+  const restore = lastRestore(hsm, timeUsecs);
+  const since = Math.max(mark?.timeUsecs ?? -Infinity, restore?.atUsecs ?? -Infinity);
+  // A deletion applies here too, unless the HSM was later restored from an older backup.
+  if (
+    ended !== undefined &&
+    ended.timeUsecs <= timeUsecs &&
+    ended.timeUsecs >= since &&
+    !keptOn.includes(hsm)
+  )
+    return false;
+  if (mark?.timeUsecs === since) return mark.isThere;
+  if (restore === undefined || restore.backup === 'nothing' || !lifetime.isBackedUp) return false;
+  // In a log with a wrong name or clock, the last backup may be later than the restore.
+  if (restore.backup === 'cluster' || restore.backup.atUsecs >= restore.atUsecs)
+    return isAlive(lifetime, restore.atUsecs);
+  return restore.backup;
 }
 
 /** An HSM's last mark at or before a time. A plain loop, because this runs for every login. */

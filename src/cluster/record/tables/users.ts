@@ -1,5 +1,5 @@
 import { copyDelayUsecs } from './copies';
-import type { Hsm, HsmEntry } from './hsms';
+import type { Backup, Hsm, HsmEntry } from './hsms';
 import { isOnHsm, lastMark, type Change, type Lifetime, type PresenceMark } from './presence';
 import type { EventRef } from '../recordLog';
 
@@ -26,6 +26,9 @@ class User implements UserEntry {
   readonly marks: PresenceMark[] = [];
   readonly keptOn: Hsm[] = [];
   readonly isBackedUp = true;
+  private cached:
+    | { readonly factCount: number; readonly inBackups: Map<Backup, boolean> }
+    | undefined;
 
   constructor(
     public name: string,
@@ -33,6 +36,15 @@ class User implements UserEntry {
     readonly created: Change | undefined,
     readonly isFirst: boolean,
   ) {}
+
+  /** Emptied whenever more is learned about the user. */
+  get inBackups(): Map<Backup, boolean> {
+    const { marks, keptOn, appeared, ended } = this;
+    const factCount =
+      marks.length + keptOn.length + Number(appeared !== undefined) + Number(ended !== undefined);
+    if (this.cached?.factCount !== factCount) this.cached = { factCount, inBackups: new Map() };
+    return this.cached.inBackups;
+  }
 
   markPresent(hsm: HsmEntry, timeUsecs: number): void {
     if (!isOnHsm(this, hsm, timeUsecs)) this.marks.push({ hsm, timeUsecs, isThere: true });

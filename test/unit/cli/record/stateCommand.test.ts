@@ -351,6 +351,19 @@ describe('the logs of more than 1,000 HSMs', () => {
     assert.match((await runCommand(['state', 'fewer'], files)).stdout, /HSMs \(1000\)/);
     assert.equal((await runCommand(['decode', 'all'], files)).code, 0);
   });
+
+  it('are accepted if each has the id of an HSM @slow', async () => {
+    const message =
+      'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\nOpcode : CN_LOGIN (0xd)';
+    const events = Array.from({ length: 1001 }, (_, at) => {
+      const letters = String(at)
+        .padStart(11, '0')
+        .replace(/\d/g, (digit) => 'abcdefghij'[Number(digit)]!);
+      return { logStreamName: `hsm-${letters}`, message };
+    });
+    const { stdout } = await runCommand(['state', 'all'], { all: JSON.stringify(events) });
+    assert.match(stdout, /HSMs \(1001\)/);
+  });
 });
 
 describe('certificate events alone', () => {

@@ -4,6 +4,7 @@ import { groupBy } from '../../../../log/collections/maps';
 import type { Steps } from '../../../../log/collections/slices';
 import { commandOf } from '../../../record/commands';
 import type { EventRef, TimedEvent } from '../../../record/recordLog';
+import { HsmTenures } from '../../../record/hsmTenures';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import { isOnHsm, lastMark } from '../../../record/tables/presence';
@@ -176,10 +177,11 @@ function* findPartialRows(
   }
   if (suspects.size === 0) return [];
   record.visitCopies((copy, original) => suspects.get(original)?.on.push(facts.hsmOf(copy)));
+  const tenures = new HsmTenures(record.hsms, ({ endedUsecs = Infinity }) => endedUsecs);
   return yield* flatMapInSteps([...suspects.values()], ({ row, on }) => {
-    const missing = record.hsms.filter(
-      (hsm) => !on.includes(hsm.name) && hasMissed(hsm, row, context),
-    );
+    const missing = tenures
+      .at(row.timeUsecs)
+      .filter((hsm) => !on.includes(hsm.name) && hasMissed(hsm, row, context));
     row.missing = missing.map(({ name }) => name);
     return missing.length > 0 ? [row] : [];
   });

@@ -1,4 +1,5 @@
 import { firstAtLeast } from '../../../../log/collections/binarySearch';
+import { getOrAdd } from '../../../../log/collections/maps';
 import { median } from '../../../../log/collections/median';
 import { dayUsecs, type UsecsRange } from '../../../../log/time/units';
 import type { Activity } from '../../activity/activity';
@@ -43,11 +44,13 @@ export function measureUsualWork(
 ): UsualWork | undefined {
   const first = times[0] ?? 0;
   const last = times.at(-1) ?? 0;
+  const reach = comparedDays * dayUsecs;
+  const nearby = excluded.filter((one) => one.to > from - reach && one.from < to + reach);
   const sampleAt = (back: number): Sample | [] => {
     const start = from - back * dayUsecs;
     const end = to - back * dayUsecs;
     if (start < first - dayUsecs / 2 || end > last || (start < to && end > from)) return [];
-    if (excluded.some((one) => start < one.to && end > one.from)) return [];
+    if (nearby.some((one) => start < one.to && end > one.from)) return [];
     const index = firstAtLeast(times, start);
     const count = firstAtLeast(times, end) - index;
     // An empty stretch before the first act may only mean that the log had not begun.
@@ -97,11 +100,19 @@ function countMoments(times: Float64Array, grain: number, most: number): number 
   return moments;
 }
 
+/** Each silence asks, and a cluster that is deleted every night has thousands. */
+const overdueLimits = new WeakMap<Activity, Map<Thresholds, number>>();
+
 /**
  * The shortest pause that means that a scheduled job has missed runs, in µs. Infinity if the work has no
  * steady schedule.
  */
 export function findOverdueLimit(activity: Activity, thresholds: Thresholds): number {
+  const limits = getOrAdd(overdueLimits, activity, () => new Map<Thresholds, number>());
+  return getOrAdd(limits, thresholds, () => measureOverdueLimit(activity, thresholds));
+}
+
+function measureOverdueLimit(activity: Activity, thresholds: Thresholds): number {
   const { stopLength, stopRuns, schedulePercent, scheduleRuns, usualPercent } = thresholds;
   const { times } = activity;
   const starts = Array.from(activity.runs(stopLength), ({ from }) => times[from] ?? 0);

@@ -4,6 +4,7 @@ import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { dayUsecs } from '../../../../log/time/units';
 import type { TimedEvent } from '../../../record/recordLog';
+import { groupBy } from '../../../../log/collections/maps';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
@@ -76,11 +77,11 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
   const { loginTimes } = context.history;
   const { record, endUsecs, isPart, unreadFromUsecs } = facts;
   const found: Silence[] = [];
+  const allExpired = record.logs.flatMap(({ expired = [] }) => expired);
+  const expiredByHsm = groupBy(allExpired, ({ hsm }) => hsm);
   for (const member of record.hsms) {
     const { name: hsm, endedUsecs, restartsUsecs, pauses } = member;
-    const expired = record.logs.flatMap(
-      (log) => log.expired?.filter((one) => one.hsm === hsm) ?? [],
-    );
+    const expired = expiredByHsm.get(hsm) ?? [];
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const timeUsecs = before.timeUsecs;
