@@ -5,6 +5,7 @@ import { FindingsModel } from '../../src/answers/explorerModel/findings/findings
 import { InventoryModel } from '../../src/answers/explorerModel/inventory/inventoryModel';
 import { StreamIndexes } from '../../src/answers/loaders/streamIndexes';
 import { defaultRules } from '../../src/cluster/findings/rules/rule';
+import type { Verdict } from '../../src/cluster/findings/verdict';
 import { dayMs, hourMs, minuteMs, secondMs } from '../../src/log/time/units';
 import { firstScreenLines, ModelScheduler } from '../../src/vscode/explorer/modelScheduler';
 import { steadyEvent, steadyHsms } from '../fixtures/steadyCluster';
@@ -27,6 +28,7 @@ class LiveTab {
   readonly clock = new VirtualClock(0);
   readonly model = new ExplorerModel({ nowMs: () => this.lastMs, locale: 'en-GB' });
   batches = 0;
+  private counted: Verdict | undefined;
   private readonly streams = new StreamIndexes();
   private readonly findings = new FindingsModel();
   private readonly inventories = [
@@ -67,6 +69,9 @@ class LiveTab {
     const { model, scheduler } = this;
     model.lines(0, firstScreenLines);
     scheduler.ask(() => this.findings.buildView(model.facts, model.selection)).catch(failBench);
+    // As in the tab, hidden views are counted once for each check.
+    if (this.counted === model.facts.verdict) return;
+    this.counted = model.facts.verdict;
     for (const inventory of this.inventories)
       scheduler.ask(() => inventory.count()).catch(failBench);
   }

@@ -4,6 +4,7 @@ import type {
   InventoryKind,
   Sorting,
 } from '../../answers/explorerModel/inventory/inventoryViewModel';
+import type { Verdict } from '../../cluster/findings/verdict';
 import type { Steps } from '../../log/collections/slices';
 import type {
   FromInventory,
@@ -25,6 +26,8 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
   private displayed: { version: number; order: string; command: string | undefined } | undefined;
   /** Whether an update is queued. It will use the latest search and record, so one is enough. */
   private isUpdateQueued = false;
+  /** What the count on the view's tab was last computed for. */
+  private counted: { readonly verdict: Verdict | undefined; readonly search: string } | undefined;
 
   constructor(
     private readonly kind: InventoryKind,
@@ -37,6 +40,7 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
     this.sorting = state?.sorting;
     this.selected = state?.selected;
     this.displayed = undefined;
+    this.counted = undefined;
   }
 
   update(): void {
@@ -47,6 +51,12 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
     const isDue =
       isVisible() || model.facts.verdict !== undefined || model.logSet?.refusal !== undefined;
     if (!isDue || this.isUpdateQueued || model.logSet === undefined) return;
+    // It can take a replay of all events, so in Live it keeps the pace of the rules.
+    const { verdict, state } = model.facts;
+    const { search } = model.overview;
+    const isCounted = verdict === this.counted?.verdict && search === this.counted?.search;
+    if (isCounted && state.live === 'on' && !isVisible()) return;
+    this.counted = { verdict, search };
     this.isUpdateQueued = true;
     ask(() => this.catchUp()).then(undefined, logError);
   }

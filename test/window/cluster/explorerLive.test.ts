@@ -1,4 +1,6 @@
 import * as assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import * as path from 'node:path';
 import { eventText } from '../../../generators/sample/eventText';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { ExplorerPage } from '../explorerPage';
@@ -144,6 +146,25 @@ describe('the explorer of a cluster in CloudWatch', () => {
       .first()
       .waitFor();
     await takePicture(window(), 'explorer-live');
+  });
+
+  it('reviews an incident as the page showed it, although it grows while the review is typed', async () => {
+    await explore({ isLive: true });
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
+    const card = (text: string) => explorer.findings.locator('.incident', { hasText: text });
+    await card('refused 40 times').getByRole('button', { name: 'Mark as reviewed…' }).click();
+    const prompt = (text: string) => window().page.locator('.quick-input-widget').getByText(text);
+    await prompt('What did the review find?').waitFor();
+    send(40, Date.now());
+    await card('refused 41 times').waitFor();
+    await window().enter('An old password');
+    await prompt('Who reviewed it?').waitFor();
+    await window().enter('Operations');
+    const file = path.join(window().folder ?? '', 'cloudhsm-rules.json');
+    const read = () => readFile(file, 'utf8').catch(() => '');
+    await until('the review is saved', async () => (await read()).includes('Operations'));
+    const through = Date.parse(/"through": "(.*?)"/.exec(await read())?.[1] ?? '');
+    assert.ok(Math.abs(through - (startMs + 39 * 60_000)) < 1000, await read());
   });
 
   it('ends the billed session while paused, keeps its rows, and counts the waiting events', async () => {
