@@ -16,7 +16,7 @@ export function mayHaveUnreadLogin(
 ): boolean {
   const log = record.logs[logOf(event)];
   const row = rowOf(event);
-  const sender = record.senderOf(event);
+  const sender = record.senderAt(logOf(event), row);
   const lacksLogin = sender.name === undefined && ['no-login', 'gap'].includes(sender.why);
   if (log === undefined || !lacksLogin || !needsLogin(log.table.opcode(row) ?? '')) return false;
   const hsm = hsmOfRow(log, row);

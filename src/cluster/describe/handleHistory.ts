@@ -7,6 +7,7 @@ import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcMinute, type Locale } from '../../log/time/moments';
 import { readOtherKey } from '../record/commands';
+import { toEventRef } from '../record/recordLog';
 import { parseShareOperation } from '../record/sharing';
 import { requestedActionOf, type HandleAction } from '../subjects/handleActions';
 import { findHandleLifetime } from '../subjects/handleLifetimes';
@@ -71,7 +72,10 @@ function describeEntry(event: NotableEvent, locale: Locale, context: HoverContex
   const time = log.table.timeUsecs(row);
   const utc = formatUtcMinute(time, locale);
   const when = utc === undefined ? link?.text : l10n.t('on {0}', context.formatTime?.(time) ?? utc);
-  const sender = facts.isCertificate ? undefined : context.record?.senderAt(logNumber, row);
+  const sender = facts.isCertificate
+    ? undefined
+    : (context.cluster?.record.senderOf(toEventRef(logNumber, row)) ??
+      context.record?.senderAt(logNumber, row));
   const name = sender && senderNamePhrase(sender);
   const happened = joinPhrases([
     [{ ...link, text: describeAction(event) }],

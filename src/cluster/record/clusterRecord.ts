@@ -160,7 +160,7 @@ export class ClusterRecord {
   }
 
   /**
-   * Who sent the command of an event.
+   * Who sent the command of one event. For a command with its copies on other HSMs, see `senderOf`.
    *
    * @param needsLogin false is faster, for callers that do not read `login`
    */
@@ -199,8 +199,30 @@ export class ClusterRecord {
     return boot && this.tables.userIds.nameOf(boot.hsmNumber, id, fields.timeUsecs);
   }
 
-  senderOf(event: EventRef): CommandSender {
-    return this.senderAt(logOf(event), rowOf(event));
+  /** Who sent a command. Unlike `senderAt`, it names the sender of a deletion that only a copy shows. */
+  senderOf(command: EventRef, needsLogin = true): CommandSender {
+    const own = this.senderAt(logOf(command), rowOf(command), needsLogin);
+    const copy = own.name === undefined ? this.findNamingCopy(command) : undefined;
+    const name = copy === undefined ? undefined : this.nameAt(copy);
+    return name === undefined ? own : { name, sure: 'inferred', login: undefined };
+  }
+
+  /**
+   * For a deletion without a sender, a copy that has one. There is none if the copies disagree, or if it deleted a session
+   * key: another HSM's key can only have had the same handle.
+   */
+  findNamingCopy(deletion: EventRef): EventRef | undefined {
+    const copies = this.tables.copies.copiesOfUnnamed(deletion);
+    if (copies.length === 0 || this.nameAt(deletion) !== undefined) return undefined;
+    const { facts, key, timeUsecs } = this.fieldsOf(deletion);
+    if (facts.command !== 'destroy-key' || key === 0) return undefined;
+    const named = copies.filter((copy) => this.nameAt(copy) !== undefined);
+    if (new Set(named.map((copy) => this.nameAt(copy))).size !== 1) return undefined;
+    return this.keys.withHandleAt(key, timeUsecs)?.kind === 'session' ? undefined : named[0];
+  }
+
+  private nameAt(event: EventRef): string | undefined {
+    return this.senderAt(logOf(event), rowOf(event), false).name;
   }
 
   /** The events that identify a command's sender: a login, a logout, or the same command on another HSM. */
@@ -213,7 +235,7 @@ export class ClusterRecord {
       );
     };
     const own = onHsm(event);
-    const witness = this.tables.witnesses.get(event);
+    const witness = this.tables.witnesses.get(event) ?? this.findNamingCopy(event);
     return own.length > 0 || witness === undefined ? own : [...onHsm(witness), witness];
   }
 

@@ -149,11 +149,29 @@ function findRepresentative(
   end: number,
 ): number {
   for (let index = start; index < end - 1; index++) {
-    const position = positions[index] ?? 0;
-    const kind = events.kindAt(position);
-    if (kind === undefined || (!isPrelude(kind) && kind.command !== 'insert-key')) return position;
+    const kind = events.kindAt(positions[index] ?? 0);
+    if (kind === undefined || (!isPrelude(kind) && kind.command !== 'insert-key'))
+      return preferNamedDeletion(events, positions, index, end);
   }
   return positions[end - 1] ?? 0;
+}
+
+/**
+ * The position at `start`, unless that is a deletion without a sender and a later event of its action has one. Only
+ * one of the HSMs that delete a key may have the login.
+ */
+export function preferNamedDeletion(
+  events: EventColumns,
+  positions: Uint32Array,
+  start: number,
+  end: number,
+): number {
+  for (let index = start; index < end; index++) {
+    const kind = events.kindAt(positions[index] ?? 0);
+    if (kind?.command !== 'destroy-key') break;
+    if (kind.who !== undefined) return positions[index] ?? 0;
+  }
+  return positions[start] ?? 0;
 }
 
 /** Whether any two of the actions differ. */

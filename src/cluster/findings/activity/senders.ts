@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../../log/collections/maps';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import { logOf, rowOf, type EventRef } from '../../record/recordLog';
+import type { EventRef } from '../../record/recordLog';
 import { formatName } from '../../phrases';
 
 /**
@@ -18,7 +18,7 @@ export class SenderIds {
   constructor(private readonly record: ClusterRecord) {}
 
   of(event: EventRef): Sender {
-    const { name } = this.record.senderAt(logOf(event), rowOf(event), false);
+    const { name } = this.record.senderOf(event, false);
     const trace = name === undefined ? this.record.senderTraceOf(event) : undefined;
     if (trace === undefined) return name;
     const isId = typeof trace === 'string';

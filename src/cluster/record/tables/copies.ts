@@ -22,6 +22,9 @@ export class Copies {
   private readonly originals = new NumberList<EventRef>();
   /** By log and row, the index in `copies`. */
   private readonly indexes: (IntegerList | undefined)[] = [];
+  /** The copies of each command whose sender was unknown, as a linked list of such indexes: its head, and each predecessor. */
+  private readonly lastCopies: (IntegerList | undefined)[] = [];
+  private readonly copyBefore = new IntegerList();
   private readonly commands = new Map<string, RecentCommands>();
   private readonly extractions = new RecentCommands(copyDelayUsecs);
   /** The insertions that have no matching extraction yet. */
@@ -57,7 +60,13 @@ export class Copies {
         : copyDelayUsecs;
       this.commands.set(command, (recent = new RecentCommands(delay)));
     }
-    return this.pairAmong(recent, target, event, by);
+    const original = this.pairAmong(recent, target, event, by);
+    if (original !== undefined && original.by === undefined) {
+      const heads = (this.lastCopies[logOf(original.event)] ??= new IntegerList());
+      this.copyBefore.set(this.copies.length - 1, heads.at(rowOf(original.event)));
+      heads.set(rowOf(original.event), this.copies.length - 1);
+    }
+    return original;
   }
 
   private find(
@@ -117,6 +126,15 @@ export class Copies {
   originalOf(event: EventRef): EventRef | undefined {
     const index = this.indexes[logOf(event)]?.at(rowOf(event)) ?? none;
     return index === none ? undefined : this.originals.at(index);
+  }
+
+  /** The copies of a command, if its sender was unknown when it was replayed. */
+  copiesOfUnnamed(original: EventRef): readonly EventRef[] {
+    const copies: EventRef[] = [];
+    const last = this.lastCopies[logOf(original)]?.at(rowOf(original)) ?? none;
+    for (let index = last; index !== none; index = this.copyBefore.at(index))
+      copies.push(this.copies.at(index));
+    return copies.reverse();
   }
 
   visit(visit: (copy: EventRef, original: EventRef) => void): void {

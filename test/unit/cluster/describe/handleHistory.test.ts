@@ -59,6 +59,16 @@ describe('the history in a key’s hover', () => {
     );
   });
 
+  it('names who deleted a key if only the HSM that deleted it later has the login', () => {
+    const set = scripted(
+      '0 a 1.1 LOGIN bob',
+      '1 a 1.1 WRAP_KEY 7',
+      '50 b 2.1 DESTROY_OBJECT 7',
+      '51 a 1.1 DESTROY_OBJECT 7',
+    );
+    assert.match(historyAt(set, 1).join(), /Deleted on 50, by \*\*bob\*\* \(inferred\)/);
+  });
+
   it('keeps apart two session keys that have one handle on two HSMs', () => {
     const set = scripted(
       '0 a 1.1 UNWRAP_KEY 7',

@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { runCommand } from '../fakeIo';
+
+interface Report {
+  readonly incidents: readonly { id: string; headline: string; review: string | null }[];
+  readonly keyChanges: readonly { by: string | null }[];
+  readonly evidence: readonly { text: string }[];
+}
+
+async function run(script: readonly string[], args: string, rules = {}): Promise<string> {
+  const logs = Object.fromEntries(
+    Array.from(scriptedTexts(script), ([name, text]) => [`${name}.log`, text]),
+  );
+  const files = { ...logs, 'rules.json': JSON.stringify(rules) };
+  return (await runCommand([...args.split(' '), ...Object.keys(logs)], files)).stdout;
+}
+
+const audit = async (script: readonly string[], rules?: object): Promise<Report> =>
+  JSON.parse(await run(script, 'audit --format json --rules rules.json', rules)) as Report;
+
+async function listDeleters(script: readonly string[]): Promise<readonly (string | null)[]> {
+  const { lives } = JSON.parse(await run(script, 'life --key 7 --format json')) as {
+    lives: { deletedBy: string | null }[];
+  };
+  return lives.map(({ deletedBy }) => deletedBy);
+}
+
+describe('a deletion whose login only the later of two HSMs has @slow', () => {
+  const login = '0 a 1.1 LOGIN bob';
+  const deletions = ['0 b 2.1 -', '100 b 2.1 DESTROY_OBJECT 7', '101 a 1.1 DESTROY_OBJECT 7'];
+  const script = [login, ...deletions];
+
+  it('has its sender in the audit, with the login as evidence and the id that it has without it', async () => {
+    const { incidents, keyChanges, evidence } = await audit(script);
+    const [unnamed] = (await audit(deletions)).incidents;
+    assert.deepEqual(
+      incidents.map(({ id, headline }) => [id, headline]),
+      [[unnamed!.id, 'bob deleted key 7']],
+    );
+    assert.equal(keyChanges[0]!.by, 'bob');
+    assert.ok(evidence.some(({ text }) => text.includes('CN_LOGIN')));
+  });
+
+  it('has its sender in the history of the key', async () => {
+    assert.match(await run(script, 'life --key 7'), /^\S+ \S+ {2}bob\* {2}Deleted key 7/m);
+    assert.deepEqual(await listDeleters(script), ['bob']);
+  });
+
+  it('lends no name to the event of the other HSM', async () => {
+    const lines = (await run(script, 'decode --who --format ndjson --where key:7')).trim();
+    const senders = lines.split('\n').map((line) => (JSON.parse(line) as { by: unknown }).by);
+    assert.doesNotMatch(JSON.stringify(senders[0]), /bob/);
+    assert.match(JSON.stringify(senders[1]), /bob/);
+  });
+
+  it('has a sender that only a later logout reveals', async () => {
+    const gap = ['0 a 9.1 BACKUP_BEGIN', '1 a 1.1 -', ...deletions, '200 a 1.1 LOGOUT bob'];
+    assert.deepEqual(await listDeleters(gap), ['bob']);
+  });
+
+  it('has its sender if it failed', async () => {
+    const failures = [100, 120, 140].flatMap((second) => [
+      `${second} b 2.1 DESTROY_OBJECT 7 !198`,
+      `${second}.1 a 1.1 DESTROY_OBJECT 7 !198`,
+    ]);
+    assert.match((await audit([login, '0 b 2.1 -', ...failures])).incidents[0]!.headline, /bob/);
+  });
+
+  it('has none if a third HSM names another user', async () => {
+    const third = ['0 c 1.1 LOGIN eve', '102 c 1.1 DESTROY_OBJECT 7'];
+    assert.deepEqual(await listDeleters([...script, ...third]), [null]);
+  });
+
+  it('has none if the first HSM deleted a session key of its own', async () => {
+    const own = [login, '0 b 2.1 -', '99 b 2.1 GENERATE_KEY 7', ...deletions.slice(1)];
+    assert.deepEqual(await listDeleters(own), [null]);
+  });
+
+  it('stays closed by a review that counted no sender', async () => {
+    const [{ id: incident } = { id: '' }] = (await audit(script)).incidents;
+    const review = { incident, through: '2026-03-02T08:01:41Z', covers: { keys: 1 }, reason: 'OK' };
+    assert.match((await audit(script, { reviews: [review] })).incidents[0]!.review ?? '', /OK/);
+  });
+});
