@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { renderTicketText } from '../../answers/auditText/ticketText';
+import { findLogsEnd } from '../../answers/explorerModel/explorerFacts';
 import { rulesFaultNote } from '../../answers/explorerModel/findings/findingNotes';
 import {
   FindingsModel,
@@ -123,7 +124,9 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
     const notes = [...(fault ? [rulesFaultNote(fault)] : []), ...(safety?.notes ?? [])];
     const warnings = listWarnings(notes, loading, model.parse(''));
     const cluster = document.source.identify?.();
-    copy(yield* renderTicketText(incident, { verdict, set, cluster, warnings }));
+    // The rows may have grown old since the check.
+    const current = { ...verdict, endsAt: findLogsEnd(facts) };
+    copy(yield* renderTicketText(incident, { verdict: current, set, cluster, warnings }));
   }
 
   private buildExceptionOffer(incident: Incident, verdict: Verdict): ExceptionOffer {

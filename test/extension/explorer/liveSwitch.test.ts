@@ -105,6 +105,15 @@ describe('Live in a tab that VS Code reports as visible', () => {
     await waitForBilledSessions(1);
   });
 
+  it('polls after 15 minutes in an untouched tab, although events arrive', async () => {
+    isWindowActive = false;
+    live.set('on');
+    await until('it is live', () => loading.loaded.tail?.way === 'live');
+    await passMinutes(15);
+    await waitForBilledSessions(0);
+    await until('it polls', () => loading.loaded.tail?.way === 'polling');
+  });
+
   it('polls in a restored tab, whatever the user does in its page, until Live is switched on', async () => {
     live.restore({ search: '', selected: undefined, top: undefined, isLive: true });
     messages.fire({ type: 'activity' });
