@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { forgottenDeletion } from '../../fixtures/cluster/forgottenDeletion';
 import { themeSetting } from '../../host/themeSetting';
+import { until } from '../../host/until';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
@@ -28,11 +29,15 @@ describe('a cluster of which the explorer has read only the last days', () => {
   const window = useWindow(() => ({ size: { width: 1100, height: 640 }, settings: settings() }));
   const explorer = new ExplorerPage(window);
 
-  async function findKey(): Promise<void> {
+  async function openCluster(): Promise<void> {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
     await explorer.open(cluster);
     await explorer.waitForCoverage('Not read: before');
+  }
+
+  async function findKey(): Promise<void> {
+    await openCluster();
     await explorer.find('key:262200');
     await explorer.waitForCoverage('Searched by event text only');
   }
@@ -53,6 +58,26 @@ describe('a cluster of which the explorer has read only the last days', () => {
     await explorer.page.locator('.details', { hasText: 'cleanup_job, inferred' }).waitFor();
     assert.equal(await explorer.search.inputValue(), 'key:262200');
     await takePicture(window(), 'unread-login-found');
+  });
+
+  it('stops reading the rest for a search once another time is searched', async () => {
+    const readRest = explorer.page.locator('.coverage').getByText('Read the rest');
+    const idle = explorer.page.locator('.coverage:not(.isReading)');
+    await openCluster();
+    await explorer.find('cleanup');
+    const release = endpoint.faults.hold();
+    await readRest.click();
+    await explorer.page.locator('.coverage.isReading').waitFor();
+    const before = endpoint.requests.length;
+    await explorer.find('cleanup since:2026-03-18');
+    await until(
+      'the new search is loaded, or is being loaded',
+      async () => (await idle.count()) > 0 || endpoint.requests.length > before,
+    );
+    release();
+    await idle.waitFor();
+    await explorer.find('cleanup');
+    await readRest.waitFor();
   });
 
   it('keeps an event in sight while the events around it arrive', async () => {
