@@ -45,6 +45,9 @@ const newestOnly = [
 /** For parts that download nothing: loading these triples the time in which Node starts. */
 const noCertificates = { NODE_EXTRA_CA_CERTS: '' };
 
+/** A desktop VS Code that the developer names takes the place of the newest only. */
+const noNamedDesktop = { DESKTOP_VSCODE: '' };
+
 /** @returns {Part} */
 const windowPart = (name, what, env) => ({
   name,
@@ -135,13 +138,14 @@ export const parts = [
     group: 'release',
     what: `VS Code ${oldest} is there to test in`,
     run: ['out/test/host/prepare.js', oldest],
+    env: noNamedDesktop,
     after: ['types', 'vscode'],
   },
   inRelease(mochaPart('unit', 'all unit tests, with all generated cases', testsIn('unit'))),
   {
     name: 'extension',
     group: 'release',
-    what: `extension tests in VS Code ${newest}`,
+    what: `extension tests in ${process.env.DESKTOP_VSCODE || `VS Code ${newest}`}`,
     run: ['out/test/host/runExtensionTests.js', newest],
     after: ['types'],
     needs: ['build', 'vscode'],
@@ -163,7 +167,7 @@ export const parts = [
     group: 'release',
     what: `extension tests in VS Code ${oldest}`,
     run: ['out/test/host/runExtensionTests.js', oldest],
-    env: { CLOUDHSM_TEST_WITHOUT: newestOnly.join() },
+    env: { ...noNamedDesktop, CLOUDHSM_TEST_WITHOUT: newestOnly.join() },
     after: ['types'],
     needs: ['build', 'release-vscode'],
     counts: true,

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import * as path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { downloadAndUnzipVSCode } from '@vscode/test-electron';
 import { hermeticAws } from './hermeticAws';
-import { vscodeTestRoot } from './projectPaths';
+import { projectRoot, vscodeTestRoot } from './projectPaths';
 import type { VSCodeVersion } from './vscodeVersions';
 import { needsShell, quoteForShell } from './windowsShell';
 
@@ -51,14 +51,46 @@ export async function downloadDesktop(version: VSCodeVersion): Promise<string> {
   }
 }
 
-/** The command of an installed desktop VS Code, or undefined. */
+/**
+ * The executable that the environment variable DESKTOP_VSCODE names for the extension tests, if any.
+ * @throws Error if there is no such file
+ */
+export function namedDesktop(): string | undefined {
+  const named = process.env.DESKTOP_VSCODE;
+  if (!named) return undefined;
+  if (statSync(named, { throwIfNoEntry: false })?.isFile()) return path.resolve(named);
+  throw new Error(
+    `DESKTOP_VSCODE names ${named}, which is not a file. Set that environment variable to the path of VS Code's executable, or unset it.`,
+  );
+}
+
+/** The command of an installed desktop VS Code that can run the extension, or undefined. Reports those that are too old. */
 export function findInstalledDesktop(): string | undefined {
   const windows = process.platform === 'win32';
   const folders = (process.env.PATH ?? '').split(path.delimiter).filter(Boolean);
   const onPath = ['code', 'code-insiders', 'codium'].flatMap((name) =>
     folders.map((folder) => path.join(folder, windows ? `${name}.cmd` : name)),
   );
-  return [...onPath, ...defaultInstallPaths()].filter((file) => existsSync(file)).find(isDesktop);
+  const oldest = readOldestVersion();
+  // One installation is often found in several places.
+  const reported = new Set<string>();
+  for (const command of [...onPath, ...defaultInstallPaths()].filter((file) => existsSync(file))) {
+    const version = readDesktopVersion(command);
+    if (version === undefined || reported.has(version)) continue;
+    if (version.localeCompare(oldest, 'en', { numeric: true }) >= 0) return command;
+    reported.add(version);
+    console.log(
+      `${command} is VS Code ${version}, and the extension needs ${oldest} or newer. Update it to use it here. Going on without it.`,
+    );
+  }
+  return undefined;
+}
+
+/** The oldest VS Code that `engines` allows. */
+function readOldestVersion(): string {
+  const manifest = readFileSync(path.join(projectRoot, 'package.json'), 'utf8');
+  const { engines } = JSON.parse(manifest) as { engines: { vscode: string } };
+  return engines.vscode.replace(/^\D+/, '');
 }
 
 function defaultInstallPaths(): string[] {
@@ -87,13 +119,13 @@ function commandOf(application: string): string {
   return application.endsWith('Insiders') ? 'code-insiders' : 'code';
 }
 
-/** Rules out other programs named `code`, and a terminal's remote CLI. */
-function isDesktop(command: string): boolean {
-  if (command.includes('remote-cli')) return false;
+/** Undefined for other programs named `code`, and for a terminal's remote CLI. */
+function readDesktopVersion(command: string): string | undefined {
+  if (command.includes('remote-cli')) return undefined;
   const { status, stdout } = spawnSync(quoteForShell(command), ['--version'], {
     encoding: 'utf8',
     shell: needsShell,
     timeout: 15_000,
   });
-  return status === 0 && /^\d+\.\d+\.\d+/.test(stdout);
+  return status === 0 ? /^\d+\.\d+\.\d+/.exec(stdout)?.[0] : undefined;
 }

@@ -1,20 +1,21 @@
 /** Downloads what the tests in one VS Code need into .vscode-test/: `node prepare.js 1.139`. */
 import { browserObstacle, findChromium } from './chromium';
-import { downloadDesktop } from './desktop';
+import { downloadDesktop, namedDesktop } from './desktop';
 import { runProgram } from './runProgram';
 import { installServer, servingObstacle } from './servedInstall';
 import { vscodeVersionNamed } from './vscodeVersions';
 
 async function main(): Promise<void> {
   const version = vscodeVersionNamed(process.argv[2] ?? '');
+  const named = namedDesktop();
   if (servingObstacle) {
-    console.log(`VS Code ${version.release}: ${await downloadDesktop(version)}`);
+    if (!named) console.log(`VS Code ${version.release}: ${await downloadDesktop(version)}`);
     return;
   }
   const obstacle = browserObstacle();
   if (obstacle) {
     if (process.env.CI) throw new Error(`${obstacle}. With CI set, a browser is required.`);
-    console.log('There is no browser, so the tests in VS Code will be skipped.');
+    console.log('There is no browser, so the tests in a served VS Code will be skipped.');
     return;
   }
   const { executable } = await findChromium();

@@ -1,6 +1,7 @@
 /**
  * Runs test/extension/ in VS Code: `node runExtensionTests.js 1.100`. It is a served one wherever
- * that is possible, because a desktop one takes the focus and the clipboard.
+ * that is possible, because a desktop one takes the focus and the clipboard. The environment variable
+ * DESKTOP_VSCODE names a desktop one instead.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -9,7 +10,7 @@ import { runTests } from '@vscode/test-electron';
 import { browserObstacle } from './chromium';
 import { recordSkippedRun } from './counts';
 import { runProgram } from './runProgram';
-import { desktopEnvironment, downloadDesktop } from './desktop';
+import { desktopEnvironment, downloadDesktop, namedDesktop } from './desktop';
 import { launcherExecutable } from './launcherExecutable';
 import { projectRoot } from './projectPaths';
 import { testSettings } from './quietSettings';
@@ -21,7 +22,8 @@ import { quoteForShell } from './windowsShell';
 
 async function main(): Promise<void> {
   const version = vscodeVersionNamed(process.argv[2] ?? '');
-  const obstacle = servingObstacle ? undefined : browserObstacle();
+  const desktop = namedDesktop() ?? (servingObstacle ? await downloadDesktop(version) : undefined);
+  const obstacle = desktop ? undefined : browserObstacle();
   if (obstacle) {
     recordSkippedRun(obstacle);
     return;
@@ -44,9 +46,7 @@ async function main(): Promise<void> {
   );
   try {
     await runTests({
-      vscodeExecutablePath: await (servingObstacle
-        ? downloadDesktop(version)
-        : launcherExecutable()),
+      vscodeExecutablePath: desktop ?? (await launcherExecutable()),
       // On Windows it passes the arguments to a shell as they are.
       extensionDevelopmentPath: quoteForShell(projectRoot),
       extensionTestsPath: quoteForShell(path.resolve(__dirname, '../extension/index.js')),

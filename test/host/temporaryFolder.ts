@@ -18,13 +18,28 @@ const removal = { recursive: true, force: true, maxRetries: 5, retryDelay: 100 }
 
 export async function temporaryFolder(prefix: string): Promise<TemporaryFolder> {
   const folder = await mkdtemp(path.join(tmpdir(), `${prefix}-`));
-  const removeNow = (): void => rmSync(folder, removal);
+  const removeNow = (): void => removeFolder(folder);
   process.once('exit', removeNow);
   return {
     path: folder,
     remove: async () => {
       process.off('exit', removeNow);
-      await rm(folder, removal);
+      await rm(folder, removal).catch(removeNow);
     },
   };
+}
+
+/** A folder that stays is no reason to fail. */
+function removeFolder(folder: string, attempts = 2): void {
+  try {
+    rmSync(folder, removal);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    // Its own retries do not look for files that were written meanwhile.
+    if (attempts > 1) removeFolder(folder, attempts - 1);
+    else
+      console.error(
+        `The temporary folder ${folder} could not be removed (${code}). You can delete it.`,
+      );
+  }
 }

@@ -77,6 +77,24 @@ describe('the test tools on another system', () => {
     );
   });
 
+  for (const platform of ['linux', 'win32'] as const) {
+    it(`run the extension tests in the VS Code that DESKTOP_VSCODE names, without a browser or a download, on ${platform}`, () => {
+      const env = { DESKTOP_VSCODE: process.execPath };
+      const system = { platform, env, download: 'throw new Error("no network")' };
+      assert.equal(run('prepare', system).status, 0);
+      assert.equal(run('runExtensionTests', system).stdout, `${process.execPath} as VS Code\n`);
+    });
+  }
+
+  it('fail if DESKTOP_VSCODE names no file', () => {
+    for (const named of [folder.path, path.join(folder.path, 'code')]) {
+      const env = { DESKTOP_VSCODE: named };
+      const { status, stderr } = run('runExtensionTests', { platform: 'linux', env });
+      assert.equal(status, 1);
+      assert.match(stderr, /^DESKTOP_VSCODE names .*, which is not a file\. Set that/);
+    }
+  });
+
   it('survive an interrupted download, and say what to do if every attempt fails', () => {
     const broken = 'Promise.reject(new Error("aborted")); await new Promise(setImmediate);';
     const after = (end: string) => run('prepare', { platform: 'win32', download: broken + end });
