@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { sourceUrisOf } from '../addresses/decodedAddress';
 import {
   countLineBreaks,
+  type Growth,
   keepTextInSight,
   preserveCursors,
   preserveScroll,
@@ -186,7 +187,7 @@ export async function fetchOlderEvents(
   } finally {
     // Show what arrived, even after a failure. An empty page changes only the lenses: it marks the stream's start.
     const affected = [...grown].flatMap((uri) => [uri, ...decoded.ownViewsOf(uri)]);
-    await preserveScroll(affected, () => targets.forEach((uri) => streams.notifyChanged(uri)));
+    await preserveScroll(affected, describeGrowth({ decoded, streams }, targets));
   }
   const total = targets.reduce((sum, uri) => sum + (streams.get(uri)?.eventCount ?? 0), 0);
   const isRange = targets.every((uri) => parseStreamUri(uri)?.range !== undefined);
@@ -280,5 +281,19 @@ function showAddedEvents(
   { decoded, streams }: Pick<CommandContext, 'decoded' | 'streams'>,
   uri: vscode.Uri,
 ): Promise<void> {
-  return preserveCursors([uri, ...decoded.ownViewsOf(uri)], () => streams.notifyChanged(uri));
+  const affected = [uri, ...decoded.ownViewsOf(uri)];
+  return preserveCursors(affected, describeGrowth({ decoded, streams }, [uri]));
+}
+
+function describeGrowth(
+  { decoded, streams }: Pick<CommandContext, 'decoded' | 'streams'>,
+  targets: readonly vscode.Uri[],
+): Growth {
+  return {
+    announce: () => targets.forEach((uri) => streams.notifyChanged(uri)),
+    waitFor: (document) =>
+      parseStreamUri(document.uri)
+        ? waitForLineCount(document, () => countLines(streams, document.uri))
+        : decoded.syncView(document.uri),
+  };
 }

@@ -1,58 +1,78 @@
 import * as vscode from 'vscode';
+import { parseStreamUri } from '../addresses/streamAddress';
 import { waitFor } from '../platform/openTexts';
-
-/** How long to wait for an editor to show new text, which may turn out to be the same. */
-const changeTimeoutMs = 5000;
 
 /** How long to wait for a text that is known to differ. Megabytes take long on a busy machine. */
 const catchUpTimeoutMs = 30_000;
 
+/** A text that has grown, which editors show asynchronously. */
+export interface Growth {
+  /** Tells VS Code about the new text. */
+  announce(): void;
+  /** Resolves once the document has its new text. */
+  waitFor(document: vscode.TextDocument): Promise<unknown>;
+}
+
 /**
- * Keeps the same lines on screen while text is prepended. Otherwise an editor scrolled to the top
- * would jump to the new text.
- * @param grow announces the new text, which editors show asynchronously
+ * Keeps the same lines on screen while lines are inserted above them. Otherwise an editor scrolled
+ * to the top would jump to the new text.
  */
-export async function preserveScroll(uris: readonly vscode.Uri[], grow: () => void): Promise<void> {
-  const kept = Promise.all(editorsOf(uris).map(restoreScroll));
-  grow();
+export async function preserveScroll(uris: readonly vscode.Uri[], growth: Growth): Promise<void> {
+  const kept = Promise.all(editorsOf(uris).map((editor) => restoreScroll(editor, growth)));
+  growth.announce();
   await kept;
 }
 
-async function restoreScroll(editor: vscode.TextEditor): Promise<void> {
+async function restoreScroll(editor: vscode.TextEditor, growth: Growth): Promise<void> {
   const { document, selection, visibleRanges } = editor;
   const top = visibleRanges[0]?.start.line ?? 0;
   const { lineCount } = document;
-  await waitForChange(document);
+  await growth.waitFor(document);
   const added = document.lineCount - lineCount;
-  if (added <= 0) return;
+  // `OlderPages` keeps the place in a raw stream.
+  if (added <= 0 || parseStreamUri(document.uri)) return;
   if (selection.isEmpty && selection.active.isEqual(new vscode.Position(0, 0))) {
     const start = new vscode.Position(added, 0);
     editor.selection = new vscode.Selection(start, start);
   }
-  const first = new vscode.Position(top + added, 0);
-  editor.revealRange(new vscode.Range(first, first), vscode.TextEditorRevealType.AtTop);
+  scrollTo(editor, top + added);
+}
+
+/** Makes a line the first one on screen. */
+export function scrollTo(editor: vscode.TextEditor, line: number): void {
+  const below = line + countMarginLines(editor);
+  editor.revealRange(new vscode.Range(below, 0, below, 0), vscode.TextEditorRevealType.AtTop);
+}
+
+/** How many lines VS Code leaves above one that it reveals at the top. */
+function countMarginLines({ document, visibleRanges }: vscode.TextEditor): number {
+  const settings = vscode.workspace.getConfiguration('editor', document);
+  const sticky = settings.get('stickyScroll.enabled')
+    ? settings.get('stickyScroll.maxLineCount', 0)
+    : 0;
+  const onScreen = visibleRanges.reduce((sum, { start, end }) => sum + end.line - start.line, 0);
+  return Math.min(
+    Math.max(sticky, settings.get('cursorSurroundingLines', 0)),
+    Math.ceil(onScreen / 2),
+  );
 }
 
 /**
  * Keeps cursors in place while text is appended. Otherwise a cursor at the end would move with the
  * new text.
- * @param grow announces the new text, which editors show asynchronously
  */
-export async function preserveCursors(
-  uris: readonly vscode.Uri[],
-  grow: () => void,
-): Promise<void> {
+export async function preserveCursors(uris: readonly vscode.Uri[], growth: Growth): Promise<void> {
   const atEnd = editorsOf(uris).filter(({ document, selections }) =>
     selections.some(({ end }) => end.line === document.lineCount - 1),
   );
-  const kept = Promise.all(atEnd.map(restoreCursor));
-  grow();
+  const kept = Promise.all(atEnd.map((editor) => restoreCursor(editor, growth)));
+  growth.announce();
   await kept;
 }
 
-async function restoreCursor(editor: vscode.TextEditor): Promise<void> {
+async function restoreCursor(editor: vscode.TextEditor, growth: Growth): Promise<void> {
   const { selections } = editor;
-  await waitForChange(editor.document);
+  await growth.waitFor(editor.document);
   editor.selections = selections;
 }
 
@@ -101,14 +121,6 @@ export async function waitForLineCount(
 /** Counts line breaks as the editor does. */
 export function countLineBreaks(text = ''): number {
   return text.match(/\r\n?|\n/g)?.length ?? 0;
-}
-
-function waitForChange(document: vscode.TextDocument): Promise<void> {
-  return waitFor(
-    vscode.workspace.onDidChangeTextDocument,
-    changeTimeoutMs,
-    (event) => event.document === document && event.contentChanges.length > 0,
-  );
 }
 
 function editorsOf(uris: readonly vscode.Uri[]): vscode.TextEditor[] {

@@ -6,6 +6,7 @@ import type { LogSource } from '../../sources/model/logSource';
 import type { FetchedLog } from './fetchedLog';
 import { FetchedTimeRange } from './fetchedTimeRange';
 import { FetchedStream } from './fetchedStream';
+import { OlderPages } from './olderPages';
 import type { VirtualFile, VirtualFileSource } from '../files/readonlyFiles';
 import { DocumentOwners } from '../files/documentOwners';
 import { isCancellation } from '../platform/cancellation';
@@ -27,6 +28,7 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   readonly owners = new DocumentOwners();
   /** The streams that have been without an owner since their last fetch. VS Code may show their documents again. */
   private readonly closed = new WeakSet<FetchedLog>();
+  private readonly olderPages = new OlderPages();
 
   constructor(
     private readonly access: {
@@ -126,11 +128,12 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   /** Fetches only if there is no text yet. */
   async read(uri: vscode.Uri): Promise<VirtualFile | undefined> {
     const stream = this.get(uri);
-    return stream?.isLoaded === false ? this.open(uri) : stream;
+    if (stream?.isLoaded === false) return this.open(uri);
+    return stream && this.olderPages.nextFile(uri, stream);
   }
 
   dispose(): void {
-    vscode.Disposable.from(this.owners, this.changes).dispose();
+    vscode.Disposable.from(this.owners, this.olderPages, this.changes).dispose();
   }
 
   /** Brings a stream up to date in the background, if a tab shows it. */

@@ -4,7 +4,14 @@ import { parseDecodedUri } from '../../../src/vscode/addresses/decodedAddress';
 import type { LogStream } from '../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../src/sources/sample/sampleSource';
 import { hoverAt } from '../hovers/hovers';
-import { activateExtension, activeEditor, closeEditors, showLine, until } from '../openDocuments';
+import {
+  activateExtension,
+  activeEditor,
+  closeEditors,
+  showLine,
+  until,
+  waitForWindow,
+} from '../openDocuments';
 import { messages, shownEvents, storedStreams, type StoredStream } from '../storedStreams';
 
 async function rejects(what: Thenable<unknown>, message: RegExp): Promise<void> {
@@ -83,8 +90,10 @@ describe('a stream of the sample, opened by its address', () => {
       await until('older events are here', () => shownEvents(document).length === shown);
       assert.deepEqual(shownEvents(document), messages(longest.events.slice(-shown)));
     }
+    // VS Code reports the moved cursor after the text.
+    await until('the cursor has moved down with its line', () => editor.selection.active.line > 20);
+    await waitForWindow();
     assert.equal(document.lineAt(editor.selection.active.line).text, line, 'the cursor moved');
-    assert.ok(editor.selection.active.line > 20);
     assert.equal(document.isDirty, false);
 
     const whole = document.getText();
