@@ -39,6 +39,29 @@ export function fileParts(tests) {
   return withPrerequisites(running).map(withoutTypes).map(withCachedBuild);
 }
 
+/** The launch entries of .vscode/launch.json attach to it. */
+export const debugPort = 9339;
+
+/**
+ * Makes the tests wait for a debugger.
+ * @param {readonly import('./parts.mjs').Part[]} chosen
+ * @throws Error unless one part runs them all
+ */
+export function withDebugger(chosen) {
+  const [tests, ...others] = chosen.filter((part) => part.counts);
+  if (others.length > 0) {
+    throw new Error('These tests run in several processes. With --debug, name one test file.');
+  }
+  return chosen.map((part) => {
+    if (part === tests)
+      return { ...part, env: { ...part.env, CLOUDHSM_TEST_DEBUG_PORT: String(debugPort) } };
+    // No breakpoint binds in the usual bundles. Only extension tests share a process with them.
+    if (part.name === 'build' && tests.name === 'extension')
+      return { ...part, run: ['scripts/build.mjs', '--development', '--cached'] };
+    return part;
+  });
+}
+
 function described(tests) {
   return tests.length === 1 ? tests[0] : `${tests.length} test files`;
 }

@@ -5,6 +5,7 @@
 //   npm test -- quick               lint, types, the grammar and the unit tests that are not slow
 //   npm test -- src/a/b.ts          the tests of a source or test file, or of a folder
 //   npm test -- src/a/b.ts --watch  the same after every change
+//   npm test -- src/a/b.ts --debug  the same, once a debugger is attached
 //   npm test -- unit lint           these parts, and what they need
 //   npm test -- unit --grep login   only the tests whose name holds the text
 //   npm test -- unit --titles       also prints the title of every test, and what the tools say
@@ -14,7 +15,7 @@ import path from 'node:path';
 import { clearInterval, setInterval } from 'node:timers';
 import { parseArgs } from 'node:util';
 import { runNode, stopAll } from './command.mjs';
-import { fileParts } from './fileParts.mjs';
+import { debugPort, fileParts, withDebugger } from './fileParts.mjs';
 import { isolated } from './isolation.mjs';
 import { before, chosenParts, parts as allParts } from './parts.mjs';
 import { root, setup, typedPath } from './setup.mjs';
@@ -25,6 +26,8 @@ import { watch } from './watch.mjs';
 const progressMs = 15_000;
 /** A guard against hangs: after this, running parts are killed and the summary is printed. */
 const totalMs = 90 * 60_000;
+/** Time passes at a breakpoint too. */
+const debugMs = 24 * 3_600_000;
 
 async function main() {
   const { positionals, values } = parseArgs({
@@ -33,11 +36,14 @@ async function main() {
       grep: { type: 'string' },
       titles: { type: 'boolean' },
       watch: { type: 'boolean' },
+      debug: { type: 'boolean' },
       help: { type: 'boolean' },
     },
   });
   if (values.help) {
-    console.log('npm test [-- PART ... | FILE ... [--grep TEXT] [--titles] [--watch]]\n\nParts:');
+    console.log(
+      'npm test [-- PART ... | FILE ... [--grep TEXT] [--titles] [--watch] [--debug]]\n\nParts:',
+    );
     console.log(`  ${'quick'.padEnd(nameWidth)} lint, types, grammar, quick-1 and quick-2`);
     console.log(
       `  ${'release'.padEnd(nameWidth)} unit, extension, window-others and the release- parts, which npm test leaves out`,
@@ -45,7 +51,10 @@ async function main() {
     for (const part of allParts) console.log(`  ${part.name.padEnd(nameWidth)} ${part.what}`);
     return 0;
   }
-  const parts = positionals.some(isPath) ? partsOfFiles(positionals) : chosenParts(positionals);
+  const parts =
+    values.debug || positionals.some(isPath)
+      ? partsOfFiles(positionals, values)
+      : chosenParts(positionals);
   setup();
   const scratch = mkdtempSync(path.join(tmpdir(), 'cloudhsm-npm-test-'));
   process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
@@ -64,11 +73,16 @@ function isPath(word) {
   return /[./\\]/.test(word);
 }
 
-function partsOfFiles(files) {
+function partsOfFiles(files, { debug }) {
+  if (debug && !files.some(isPath)) throw new Error('With --debug, name a file or a folder.');
   if (!files.every(isPath)) throw new Error('Name either parts or files, not both.');
   const found = files.map((file) => testsOfFile(root, typedPath(file)));
   for (const { note } of found) if (note) console.log(note);
-  return fileParts([...new Set(found.flatMap(({ tests }) => tests))]);
+  const parts = fileParts([...new Set(found.flatMap(({ tests }) => tests))]);
+  if (!debug) return parts;
+  const debugged = withDebugger(parts);
+  console.log(`The tests will wait for a debugger on 127.0.0.1:${debugPort}.`);
+  return debugged;
 }
 
 /**
@@ -84,7 +98,7 @@ async function runParts(parts, scratch, options, signal) {
   const done = new Map();
   const active = new Map();
   const start = Date.now();
-  const endsAt = start + totalMs;
+  const endsAt = start + (options.debug ? debugMs : totalMs);
   const progress = setInterval(() => {
     const running = [...active.keys()].map((part) => ({
       name: part.name,

@@ -1,6 +1,9 @@
 // The settings of mocha's command line, for its `--config`.
 import { chosenNames } from './testChoice';
 import { testMs } from './timeouts';
+import { waitForDebugger } from './waitForDebugger';
+
+waitForDebugger();
 
 export = {
   timeout: testMs,

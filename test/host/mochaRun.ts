@@ -4,6 +4,7 @@ import Mocha from 'mocha';
 import CountingReporter from './countingReporter';
 import { chosenNames, isChosenFile } from './testChoice';
 import { testMs } from './timeouts';
+import { waitForDebugger } from './waitForDebugger';
 
 /**
  * Runs the chosen tests under a folder and writes the counts to the file set in the environment.
@@ -16,6 +17,7 @@ export async function mochaRun(
   retries = 0,
   rootHooks: Mocha.RootHookObject = {},
 ): Promise<void> {
+  waitForDebugger();
   const mocha = new Mocha({
     ui: 'bdd',
     timeout: testMs,

@@ -2,17 +2,15 @@
  * Opens VS Code with the extension, the sample and a local endpoint. scripts/start.mjs parses the
  * arguments and passes them as JSON.
  */
-import { existsSync } from 'node:fs';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { LiveCluster } from '../endpoint/liveCluster/liveCluster';
 import { region } from '../endpoint/liveCluster/resources';
 import { startEndpoint } from '../endpoint/server';
 import { runProgram } from './runProgram';
 import { canOpenDesktop, downloadDesktop, findInstalledDesktop } from './desktop';
-import { projectRoot, vscodeTestRoot } from './projectPaths';
+import { projectRoot } from './projectPaths';
 import { quietSettings } from './quietSettings';
+import { unpackSampleLog } from './sampleFolder';
 import { servingObstacle } from './servedInstall';
 import { startDesktop } from './startDesktop';
 import { startPicture } from './startPicture';
@@ -36,7 +34,6 @@ export interface StartOptions {
 
 /** An extension that shows the sample and offers the tutorial as the window starts. */
 const opener = path.join(projectRoot, 'test', 'host', 'opener');
-const sampleLog = path.join(projectRoot, 'sample/cluster-sampledemo2/hsm-a4tzqk7wnme.log.gz');
 
 async function main(): Promise<void> {
   const options = JSON.parse(process.argv[2] ?? '{}') as StartOptions;
@@ -73,15 +70,6 @@ async function desktopOf({ vscode }: StartOptions): Promise<string | undefined> 
   const installed = canOpenDesktop() ? findInstalledDesktop() : undefined;
   if (installed !== undefined || servingObstacle === undefined) return installed;
   return downloadDesktop(vscodeVersionNamed(vscode));
-}
-
-/** Writes a raw log of the sample to the default folder. What the user puts there stays. */
-async function unpackSampleLog(): Promise<string> {
-  const folder = path.join(vscodeTestRoot, 'workspace');
-  const log = path.join(folder, path.basename(sampleLog, '.gz'));
-  await mkdir(folder, { recursive: true });
-  if (!existsSync(log)) await writeFile(log, gunzipSync(await readFile(sampleLog)));
-  return log;
 }
 
 runProgram(main);

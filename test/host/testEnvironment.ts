@@ -35,6 +35,8 @@ export const testEnvironment = {
   uncompressed: 'CLOUDHSM_TEST_UNCOMPRESSED',
   /** If set, the window tests save screenshots for review. */
   pictures: 'CLOUDHSM_TEST_PICTURES',
+  /** If set, the tests wait for a debugger on this port, and have no time limits. */
+  debugPort: 'CLOUDHSM_TEST_DEBUG_PORT',
   /** The version under test: `1.100` or `1.139`. */
   vscode: 'CLOUDHSM_TEST_VSCODE',
   /** Absolute path of an extensions folder that holds the installed .vsix. Unset: the source folder. */
