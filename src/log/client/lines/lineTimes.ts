@@ -168,7 +168,7 @@ function offsetOf(zone: string): number {
 
 const recordTime = /\d{4}-\d\d-\d\dT[\d:.]{8,18}(Z|[+-]\d\d:\d\d) +[A-Z]{4,5} +\[\d+\] ThreadId\(/;
 const zonedTime = /^\[?\d{4}-\d\d-\d\d[T ][\d:.,]{8,18} ?(Z|[+-]\d\d:?\d\d)/m;
-const anyDate = /\b(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d)/;
+const anyDate = /\b(\d{4})[-/](\d\d)[-/](\d\d)[T \u00a0](\d\d:\d\d:\d\d)/;
 const journalHeader = /^-- (?:Logs begin|Journal begins) at ([^,]*)(?:, ends? at (.*))?/;
 /** A zone without a name is printed as `-03` or `+0545`. */
 const journalZone = /:\d\d ([A-Z]{3,4}|[+-](?:0\d|1[0-4])(?:[0-5]\d)?)\b/;

@@ -194,4 +194,9 @@ describe('the zone in the header of journalctl', () => {
     const times = timesIn(`${top}\n${line('00:30:00').replace('May 04', 'Jan 01')}`);
     assert.deepEqual(times, [Date.parse('2025-12-31T15:30Z')]);
   });
+
+  it('is read with its dates if a web page has made its spaces no-break ones', () => {
+    const top = header('CEST').replaceAll('2026', '2023').replaceAll(' ', '\u00a0');
+    assert.deepEqual(timesIn(`${top}\n${line('16:30:00')}`), [Date.parse('2023-05-04T14:30Z')]);
+  });
 });
