@@ -42,7 +42,13 @@ class LiveTab {
     this.model,
     {
       logs: () => ({ ...this.streams.indexed, progressText: '' }),
-      state: () => ({ isReading: false, canFetch: true, progressText: '', live: 'on' }),
+      state: () => ({
+        isReading: false,
+        canFetch: true,
+        progressText: '',
+        live: 'on',
+        isGrowing: true,
+      }),
       rules: () => Promise.resolve(defaultRules.rules),
       changed: () => this.show(),
       logError: failBench,

@@ -35,6 +35,8 @@ export interface LoadProgress {
 export interface ExplorerState extends LoadProgress {
   readonly live: Overview['live'];
   readonly arrivals?: Arrivals | undefined;
+  /** Whether Live keeps adding rows. It may be another tab's, because the tabs of a cluster share their logs. */
+  readonly isGrowing?: boolean;
   /** Whether the rules are resting, so that the newest rows wait to be checked. */
   readonly isCheckDelayed?: boolean;
   /** The ids of the HSMs that CloudHSM lists for the cluster, once it has answered. */

@@ -254,7 +254,9 @@ export class ExplorerModel {
     this.currentFacts = { ...this.facts, record: undefined }; // the replay consumes it
     // A verdict words its findings on demand, so its record must not grow.
     const isJudged = this.judgedRows !== undefined && this.judgedRows !== countRows(logs);
-    const continued = before === undefined || isJudged ? undefined : this.set;
+    // Once Live has ended, the rows must be those of a fresh tab.
+    const needsOrder = before?.isOutOfOrder === true && this.facts.state.isGrowing !== true;
+    const continued = before === undefined || isJudged || needsOrder ? undefined : this.set;
     if (continued === undefined) this.judgedRows = undefined;
     this.set = new LogSet(logs, continued);
     const record = yield* this.set.replay();
@@ -281,13 +283,13 @@ export class ExplorerModel {
   *checkRules(rules = defaultRules.rules, safety?: GroupSafety): Steps<Overview> {
     this.safety = safety;
     // In Live, the rules get a replay of their own, so that the rows can continue theirs.
-    const isLive = this.facts.state.live === 'on';
-    const set = isLive && this.logSet ? new LogSet(this.logSet.logs) : this.logSet;
+    const { isGrowing = false } = this.facts.state;
+    const set = isGrowing && this.logSet ? new LogSet(this.logSet.logs) : this.logSet;
     const verdict = yield* this.computeVerdict(rules, set);
     if (verdict === undefined) return this.current;
     const located = yield* this.locate(verdict);
     this.verdictSet = set;
-    if (!isLive) this.judgedRows = countRows(this.facts.logs);
+    if (!isGrowing) this.judgedRows = countRows(this.facts.logs);
     this.currentFacts = { ...this.facts, verdict, ...located };
     this.cachedSelections = this.cachedSelections.filter(
       ({ search }) => !usesField(search, 'incident'),

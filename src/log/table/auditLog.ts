@@ -45,8 +45,7 @@ export class AuditLog {
     before?: AuditLog,
     unchanged?: number,
   ): Generator<AuditLog, AuditLog, undefined> {
-    if (before !== undefined && (unchanged === undefined ? before.text : before.content) === text)
-      return before;
+    if (unchanged === undefined && before?.text === text) return before;
     const from = before && reuseRows(before, text, unchanged);
     const table = from?.table ?? new EventTable();
     const log = new AuditLog(text, table);

@@ -115,6 +115,7 @@ export class ExplorerTab implements vscode.Disposable {
       progressText: live.logs.progressText,
       unread: live.logs.unread ?? [],
       live: live.state,
+      isGrowing: loading.isFollowing && live.state !== 'paused',
       arrivals: live.arrivals,
       isOld: this.clock.isOld,
       currentHsms: this.currentHsms,

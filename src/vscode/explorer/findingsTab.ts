@@ -33,7 +33,7 @@ import { executeCommand } from '../platform/commandIds';
 
 /** The extension's half of the Findings view. */
 export class FindingsTab implements TabView<FromFindings, FindingsState> {
-  private readonly findings = new FindingsModel();
+  private findings = new FindingsModel();
   private lengths: ListLengths | undefined;
   /** Whether an update is queued. It will use the latest search and verdict, so one is enough. */
   private isUpdateQueued = false;
@@ -54,9 +54,9 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
   update(): void {
     const { model, isVisible, setBadge, ask, logError } = this.context;
     setBadge(buildFindingsBadge(model.facts, model.selection));
-    if (!isVisible()) return;
+    if (!isVisible()) this.releaseVerdict();
     // Without a verdict, show the placeholder now: a queued update would wait for the audit to finish.
-    if (model.facts.verdict === undefined) atOnce(this.show());
+    else if (model.facts.verdict === undefined) atOnce(this.show());
     else if (!this.isUpdateQueued) {
       this.isUpdateQueued = true;
       ask(() => {
@@ -64,6 +64,14 @@ export class FindingsTab implements TabView<FromFindings, FindingsState> {
         return this.show();
       }).catch(logError);
     }
+  }
+
+  /** A hidden view must not keep an outdated verdict in memory, with its record. */
+  private releaseVerdict(): void {
+    if (this.sent.verdict === this.context.model.facts.verdict) return;
+    this.findings = new FindingsModel();
+    this.sent = { ...this.sent, verdict: undefined };
+    this.shown = undefined;
   }
 
   private *show(): Steps<void> {

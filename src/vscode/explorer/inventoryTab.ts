@@ -55,7 +55,7 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
     const { verdict, state } = model.facts;
     const { search } = model.overview;
     const isCounted = verdict === this.counted?.verdict && search === this.counted?.search;
-    if (isCounted && state.live === 'on' && !isVisible()) return;
+    if (isCounted && state.isGrowing === true && !isVisible()) return;
     this.counted = { verdict, search };
     this.isUpdateQueued = true;
     ask(() => this.catchUp()).then(undefined, logError);

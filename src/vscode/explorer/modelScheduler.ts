@@ -75,8 +75,9 @@ export class ModelScheduler {
   private readonly rules: Pace;
   /** Cancels the timer that ends a rest. */
   private resting = new AbortController();
-  /** Whether logs were being read when the model last took them. The end of a read does not wait for a rest. */
-  private wasReading = false;
+  /** Whether the next update and its check skip their rests: after a read, and when Live stops. */
+  private isUrgent = false;
+  private live: ExplorerState['live'] | undefined;
   private isCheckDelayed = false;
   /** The callers of `finishCheck`. */
   private readonly awaitingCheck: (() => void)[] = [];
@@ -105,6 +106,10 @@ export class ModelScheduler {
 
   /** The logs or the state have changed. */
   update(): void {
+    const { live } = this.input.state();
+    // Another tab's Live may go on, but whoever pauses or stops this one expects its last batch.
+    if (this.live === 'on' && live !== 'on') this.isUrgent = true;
+    this.live = live;
     this.due.update = true;
     this.proceed();
   }
@@ -236,7 +241,7 @@ export class ModelScheduler {
 
   private nextJob(): (() => Promise<void>) | undefined {
     const { due, input, model, rows, rules } = this;
-    const { isReading, canFetch, live } = input.state();
+    const { isReading, canFetch, isGrowing = false } = input.state();
     // Wait for a file to be read, but not for a cluster: it may take minutes, or never end if live.
     if (due.replay && (canFetch || !(isReading || due.update)))
       return () => rows.measure(() => this.replay());
@@ -246,7 +251,7 @@ export class ModelScheduler {
     const rulesWaitMs = canCheck ? this.rulesRestMs : Infinity;
     if (rulesWaitMs === 0) return () => rules.measure(() => this.checkRules());
     if (isReading || !(due.replay || due.checkRules)) this.releaseAwaitingCheck();
-    const mayRowsRest = live === 'on' && !isReading && !this.wasReading && !isOutdated;
+    const mayRowsRest = isGrowing && !isReading && !this.isUrgent && !isOutdated;
     const rowsWaitMs = !due.update ? Infinity : mayRowsRest ? rows.remainingMs : 0;
     const isEarly =
       isReading &&
@@ -262,7 +267,7 @@ export class ModelScheduler {
   /** How long the rules still rest. */
   private get rulesRestMs(): number {
     const hasVerdict = this.model.facts.verdict !== undefined;
-    const mayRest = this.input.state().live === 'on' && hasVerdict;
+    const mayRest = this.input.state().isGrowing === true && hasVerdict;
     return mayRest && this.awaitingCheck.length === 0 ? this.rules.remainingMs : 0;
   }
 
@@ -300,10 +305,10 @@ export class ModelScheduler {
     due.update = false;
     const read = input.logs();
     this.rows.beginRound();
-    if (this.wasReading) this.rules.endRest();
+    if (this.isUrgent) this.rules.endRest();
     this.isCheckDelayed = (this.isCheckDelayed && due.checkRules) || this.rulesRestMs > briefRestMs;
     const { state } = this;
-    this.wasReading = state.isReading;
+    this.isUrgent = state.isReading;
     if (read.logs !== appliedLogs?.logs || !model.hasClients(read)) {
       // Not abortable: a partial update would leave the model inconsistent.
       await inSlices(
@@ -316,6 +321,7 @@ export class ModelScheduler {
     }
     // What counts as missing depends on what was read.
     if (this.hasOtherUnread(read)) due.replay = true;
+    if (state.isGrowing !== true && model.facts.record?.isOutOfOrder === true) due.replay = true;
     const release = this.lifetime.signal.aborted ? undefined : read.hold?.();
     this.releaseApplied?.();
     this.appliedLogs = read;

@@ -36,7 +36,11 @@ export class TabClock {
     const { oldRead, model } = this;
     if (oldRead === undefined) return [];
     const time = model.facts.format.full(msToUsecs(oldRead.serviceMs), 'minutes');
-    const text = l10n.t('Read up to {0}. Later events are not shown.', time);
+    // Live may still bring the events of the streams that it can read.
+    const text =
+      model.facts.state.isGrowing === true
+        ? l10n.t('Read up to {0}. Later events may be missing.', time)
+        : l10n.t('Read up to {0}. Later events are not shown.', time);
     const reload: PageAction = { kind: 'reload', label: l10n.t('Reload Events') };
     return [{ ...plainNote(text, canReload ? reload : undefined), isAlwaysShown: true }];
   }

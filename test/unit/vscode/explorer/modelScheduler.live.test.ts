@@ -16,6 +16,8 @@ const startMs = Date.UTC(2026, 2, 2, 8);
 /** A tab whose clock moves only when a test waits, or by a fixed time for each job. */
 class LiveTab {
   live: Overview['live'] = 'on';
+  /** Whether another tab of the cluster is in Live. */
+  hasLiveNeighbour = false;
   isReading = false;
   readonly model = new ExplorerModel({ nowMs: () => startMs + this.now, locale: 'en-GB' });
   readonly scheduler: ModelScheduler;
@@ -39,7 +41,8 @@ class LiveTab {
         logs: () => this.loaded,
         state: () => {
           const { live, isReading } = this;
-          return { live, isReading, canFetch: true, progressText: '' };
+          const isGrowing = live === 'on' || (live === 'off' && this.hasLiveNeighbour);
+          return { live, isGrowing, isReading, canFetch: true, progressText: '' };
         },
         rules: () => {
           this.now += rulesMs;
@@ -153,6 +156,28 @@ describe('the scheduler of a tab in Live', () => {
       assert.deepEqual(tab.counts, [21, 21]);
     });
   }
+
+  it('catches up when its Live is switched off, and rests again while another tab’s goes on', async () => {
+    await begin({ rowsMs: 1000, rulesMs: 1000 });
+    tab.hasLiveNeighbour = true;
+    tab.live = 'off';
+    await tab.update();
+    assert.deepEqual(tab.counts, [21, 21]);
+    await tab.refuse(1, 2000);
+    await tab.wait(5000);
+    assert.deepEqual(tab.counts, [22, 21]);
+  });
+
+  it('replays the rows in time order once Live has ended', async () => {
+    await begin({});
+    await tab.refuse(1, 1500, 'hsm-bbbbbbbbbbb');
+    await tab.refuse(1, 5000);
+    await tab.refuse(1, 3000, 'hsm-bbbbbbbbbbb');
+    assert.equal(tab.model.facts.record?.isOutOfOrder, true);
+    tab.live = 'off';
+    await tab.update();
+    assert.equal(tab.model.facts.record.isOutOfOrder, false);
+  });
 
   it('shows and checks at once what a search has read', async () => {
     await begin({ rowsMs: 1000, rulesMs: 100 });
