@@ -6,6 +6,8 @@ export const modifier = hasMacKeys ? 'Meta' : 'Control';
 export const shortcuts = {
   rawOrDecoded: `${modifier}+Alt+R`,
   runQuery: `${modifier}+Enter`,
+  palette: `${modifier}+Shift+P`,
+  closeTab: `${modifier}+W`,
   quickOpen: `${modifier}+P`,
   goToSymbol: `${modifier}+Shift+O`,
   goToEnd: hasMacKeys ? 'Meta+ArrowDown' : 'Control+End',
