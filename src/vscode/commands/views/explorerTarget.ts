@@ -168,9 +168,10 @@ export async function askForLogs(
   { offersActive = true, title = vscode.l10n.t('Open which logs?') } = {},
 ): Promise<readonly LogArgument[]> {
   const open = offersActive ? activeLogTextUri() : undefined;
+  // The first applies at once, and a rotated log ends in a date or a number.
   const filters = {
-    [vscode.l10n.t('Logs')]: logExtensions,
     [vscode.l10n.t('All files')]: ['*'],
+    [vscode.l10n.t('Logs')]: logExtensions,
   };
   const choices = [
     ...(open === undefined
