@@ -7,6 +7,7 @@ import {
   loadLanguageFeatures,
   loadWorkbench,
 } from './bundles';
+import { isCancellation } from './platform/cancellation';
 import { ConfigValue } from './platform/configValue';
 import { type VirtualFileSource, ReadonlyFiles } from './files/readonlyFiles';
 import {
@@ -77,8 +78,11 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
   // Scheduled first, so that it runs before any bundle loads.
   const secondTurn = nextTurn();
   if (vscode.l10n.bundle !== undefined) l10n.config({ contents: vscode.l10n.bundle });
+  // Never disposed: work that ends with the window may still log, and a closed channel throws.
   const log = vscode.window.createOutputChannel('CloudHSM', { log: true });
-  const logError: LogError = (error) => log.error(formatErrorForLog(error));
+  const logError: LogError = (error) => {
+    if (!isCancellation(error)) log.error(formatErrorForLog(error));
+  };
   const sharing = new vscode.EventEmitter<void>();
   const workbench = lazy(async () => {
     const opened = await loadWorkbench(context, log, logError, sharing);
@@ -93,7 +97,6 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
   const onEvents = (uri: vscode.Uri): void => foreignHover.add(uri);
   const view = registerSidebar(workbench, subscriptions, logError);
   subscriptions.push(
-    log,
     watchLanguages(workbench, subscriptions, logError),
     new LanguageDetection({ enabled, state, onEvents, logError }),
   );

@@ -31,15 +31,23 @@ export class ExtensionLog {
     if (others.length > 0) throw new Error(`The extension logged an error:\n${others.join('')}`);
   }
 
-  /** Each with its time and stack. */
-  private async errors(): Promise<readonly string[]> {
+  /** VS Code's own logs of the extension hosts, which have the errors that nothing caught. */
+  readHostLogs(): Promise<readonly string[]> {
+    return this.read('remoteexthost.log');
+  }
+
+  private async read(file: string): Promise<readonly string[]> {
     const names = await readdir(this.folder, { recursive: true });
-    const texts = await Promise.all(
+    return Promise.all(
       names
-        .filter((name) => path.basename(name) === 'CloudHSM.log')
+        .filter((name) => path.basename(name) === file)
         .map((name) => readFile(path.join(this.folder, name), 'utf8')),
     );
-    return texts
+  }
+
+  /** Each with its time and stack. */
+  private async errors(): Promise<readonly string[]> {
+    return (await this.read('CloudHSM.log'))
       .flatMap((text) => text.split(/^(?=[\d-]+ [\d:.]+ \[\w+\] )/m))
       .filter((entry) => /^\S+ \S+ \[error\] /.test(entry) && !this.earlier.has(entry));
   }
