@@ -67,7 +67,7 @@ const fileNames = {
 
 /**
  * Builds the files of an evidence export, by name: the raw logs, the decoded events, a report, a
- * checkpoint, a manifest and checksums.
+ * checkpoint, a manifest and checksums. The checksums come last, so an unfinished folder has none.
  */
 export async function buildEvidenceFiles(
   request: EvidenceRequest,

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 
 /**
- * Whether a file was chosen with **Show Local** in a browser. The browser allows access
+ * Whether a file or folder was chosen with **Show Local** in a browser. The browser allows access
  * to nothing beside it, and its save dialog has already created the file.
  */
 export function isChosenInBrowser(uri: vscode.Uri): boolean {
@@ -20,34 +20,43 @@ export async function writeFileAtomically(uri: vscode.Uri, bytes: Uint8Array): P
 }
 
 /**
- * Writes a folder atomically.
- * @param files by name
+ * Writes a new folder atomically. A browser cannot rename a folder, so there it is written in place.
+ * @param files by name, in the order of writing. The last should show that the folder is complete.
  */
 export async function writeFolderAtomically(
   uri: vscode.Uri,
   files: ReadonlyMap<string, Uint8Array>,
   signal: AbortSignal,
 ): Promise<void> {
-  await writeAtomically(uri, async (unfinished) => {
-    await vscode.workspace.fs.createDirectory(unfinished);
+  const write = async (folder: vscode.Uri): Promise<void> => {
+    await vscode.workspace.fs.createDirectory(folder);
     for (const [name, bytes] of files) {
       signal.throwIfAborted();
-      await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(unfinished, name), bytes);
+      await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(folder, name), bytes);
     }
-  });
+  };
+  await (isChosenInBrowser(uri) ? writeOrDelete(uri, write) : writeAtomically(uri, write));
 }
 
 async function writeAtomically(
   uri: vscode.Uri,
   write: (unfinished: vscode.Uri) => Promise<void>,
 ): Promise<void> {
-  const unfinished = uri.with({ path: `${uri.path}.unfinished` });
-  try {
+  await writeOrDelete(uri.with({ path: `${uri.path}.unfinished` }), async (unfinished) => {
     await write(unfinished);
     await vscode.workspace.fs.rename(unfinished, uri, { overwrite: true });
+  });
+}
+
+async function writeOrDelete(
+  uri: vscode.Uri,
+  write: (uri: vscode.Uri) => Promise<void>,
+): Promise<void> {
+  try {
+    await write(uri);
   } catch (error) {
     try {
-      await vscode.workspace.fs.delete(unfinished, { recursive: true });
+      await vscode.workspace.fs.delete(uri, { recursive: true });
     } catch {
       // It may not exist. Report the original error.
     }

@@ -1,4 +1,7 @@
 import * as assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import * as path from 'node:path';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { labEntries, labHsm } from '../../fixtures/labStreams';
 import { until } from '../../host/until';
@@ -24,7 +27,7 @@ describe('saving to the computer of a browser with Show Local', () => {
 
   const window = useWindow(() => ({
     settings: {
-      'cloudhsm.showSample': false,
+      'cloudhsm.rulesFile': '',
       'cloudhsm.connections': [{ name: 'ours', region: 'us-east-1', endpoint: endpoint.url }],
     },
   }));
@@ -83,6 +86,83 @@ describe('saving to the computer of a browser with Show Local', () => {
       JSON.stringify(JSON.parse(await readLocal('checkpoint.json'))),
       new RegExp(stream),
     );
+  });
+
+  it('exports the evidence of a local log to a local folder, with checksums that match', async () => {
+    const log = labEntries(Date.UTC(2026, 2, 2), 20).map(({ message }) => `${message}\n\n`);
+    await window().page.evaluate(`(async () => {
+      const file = await ${disk}.getFileHandle('local.hsmaudit', { create: true });
+      const writer = await file.createWritable();
+      await writer.write(${JSON.stringify(log.join(''))});
+      await writer.close();
+      window.showOpenFilePicker = async () => [file];
+      window.showDirectoryPicker = async () => ${disk}.getDirectoryHandle('cases', { create: true });
+    })()`);
+    await window().runCommand('File: Open File...');
+    await chooseLocal('local.hsmaudit');
+    await window().waitForEditor('local.hsmaudit');
+    await window().runCommand('CloudHSM: Export Evidence…');
+    const proceed = window().page.getByRole('button', { name: 'Choose a Folder…' });
+    await until('the folder is asked for', async () => {
+      const row = window().page.locator('.quick-input-list .monaco-list-row').first();
+      await row.click({ timeout: retryMs }).catch(ignoreTimeout);
+      return proceed.isVisible();
+    });
+    await proceed.click();
+    const message = await window().notification('The evidence is in');
+    const folder = /cloudhsm-evidence-\w+/.exec(message)?.[0];
+    const { SHA256SUMS: sums = '', ...files } = await window().page.evaluate<
+      Record<string, string>
+    >(`
+      (async () => {
+        const folder = await (await ${disk}.getDirectoryHandle('cases')).getDirectoryHandle('${folder}');
+        const files = {};
+        for await (const [name, file] of folder)
+          files[name] = new TextDecoder('utf-8', { ignoreBOM: true }).decode(await (await file.getFile()).arrayBuffer());
+        return files;
+      })()`);
+    const expected = Object.entries(files).map(
+      ([name, text]) => `${createHash('sha256').update(text).digest('hex')}  ${name}`,
+    );
+    assert.deepEqual(sums.trimEnd().split('\n').toSorted(), expected.toSorted());
+    await window().page.getByRole('button', { name: 'Show Manifest' }).click();
+    await window().waitForEditor('manifest.json');
+  });
+
+  it('refuses a local rules file, and keeps the review for another file', async () => {
+    await window().closeAll();
+    await window().expandTreeRow('Sample cluster');
+    await explorer.open('cluster-sampledemo2');
+    await explorer.waitForFindings();
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
+    await explorer.findings.getByRole('button', { name: 'Mark as reviewed…' }).first().click();
+    await window().enter('A planned test');
+    await window().page.getByText('Who reviewed it?').first().waitFor();
+    await window().enter('Ana');
+    await chooseLocal('rules.json');
+    await window().notification(/^Nothing was saved: .* an empty file, rules\.json\./);
+    await takePicture(window(), 'rules-local');
+    assert.doesNotMatch(await readFile(window().settingsFile, 'utf8'), /rules\.json/);
+    await window().page.getByRole('button', { name: 'Choose Another File…' }).click();
+    const file = path.join(window().folder!, 'ours.json');
+    await window().saveAs('cloudhsm-rules.json', file);
+    await until('the review is saved', async () =>
+      (await readFile(file, 'utf8').catch(String)).includes('A planned test'),
+    );
+  });
+
+  it('logs no error if the window closes before an export’s message is answered', async () => {
+    const endedHosts = async () =>
+      (await window().log.readHostLogs()).filter((text) => text.includes('exiting with code'));
+    const before = await endedHosts();
+    await window().runCommand('CloudHSM: Export Events…');
+    await window().pick('Table for a spreadsheet');
+    await chooseLocal('last.csv');
+    await window().notification('20 events are in last.csv');
+    await window().reload();
+    await until('the old host has ended', async () => (await endedHosts()).length > before.length);
+    assert.doesNotMatch((await endedHosts()).join(''), /Channel has been closed/);
+    await window().log.assertNoErrors();
   });
 
   it('refuses to download a stream, and names the empty file', async () => {

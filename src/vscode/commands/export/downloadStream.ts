@@ -5,12 +5,11 @@ import { formatFetchProgress } from '../../../sources/fetch/fetchMessages';
 import { downloadToFile } from '../../../sources/fetch/streamDownload';
 import { HumanError } from '../../../sources/humanError';
 import { baseName } from '../../addresses/tabName';
-import { isChosenInBrowser } from '../../files/atomicFiles';
 import { connectionNodeOf, type StreamNode } from '../../tree/nodes';
 import { withCancellableProgress } from '../../ui/progress';
 import type { CommandFactory } from '../context';
 import { pickStreamRow } from '../pickers/rowPick';
-import { askForTarget, offerToOpenEvents, proposeFolder } from './exportTarget';
+import { askForTarget, offerToOpenEvents, proposeFolder, withLeftoverNote } from './exportTarget';
 
 /** Saves a whole stream as the text that the HSM wrote. */
 export const downloadStream: CommandFactory = (context) => async (chosen?: StreamNode) => {
@@ -31,11 +30,7 @@ export const downloadStream: CommandFactory = (context) => async (chosen?: Strea
     const refusal = vscode.l10n.t(
       'A stream can be downloaded only to a disk of the computer that runs this extension. Choose another folder.',
     );
-    const leftover = vscode.l10n.t(
-      'Your browser may have left an empty file, {0}.',
-      baseName(target),
-    );
-    throw new HumanError(isChosenInBrowser(target) ? `${refusal} ${leftover}` : refusal, 'retry');
+    throw new HumanError(withLeftoverNote(refusal, target), 'retry');
   }
   const count = await withCancellableProgress(
     vscode.l10n.t('Downloading {0}', stream.name),

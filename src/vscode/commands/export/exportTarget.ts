@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { safeFileName } from '../../../log/text/printable';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { baseName } from '../../addresses/tabName';
-import { isStoredFile, findUnusedFile } from '../../files/atomicFiles';
+import { isChosenInBrowser, isStoredFile, findUnusedFile } from '../../files/atomicFiles';
 import { originsOf } from '../record/logOrigins';
 import { withFocus } from '../../ui/prompts';
 
@@ -31,6 +31,12 @@ export async function askForTarget(
   return withFocus(() =>
     vscode.window.showSaveDialog({ title, defaultUri, ...(filters && { filters }) }),
   );
+}
+
+/** Adds to the refusal of a save dialog's file that a browser has already created it. */
+export function withLeftoverNote(refusal: string, target: vscode.Uri): string {
+  const note = vscode.l10n.t('Your browser may have left an empty file, {0}.', baseName(target));
+  return isChosenInBrowser(target) ? `${refusal} ${note}` : refusal;
 }
 
 /** Says how many events were written, with a button that opens them. */

@@ -20,7 +20,7 @@ import { msToUsecs } from '../../../log/time/units';
 import { findOpenDocument } from '../../platform/openTexts';
 import type { CommandFactory, CommandContext } from '../context';
 import { withErrorReporting } from '../errorReporting';
-import { proposeFolder } from '../export/exportTarget';
+import { proposeFolder, withLeftoverNote } from '../export/exportTarget';
 import {
   defaultRulesFile,
   rulesReadError,
@@ -143,8 +143,19 @@ async function askForFile(teamRules: TeamRules): Promise<vscode.Uri | undefined>
       filters: { JSON: ['json'] },
     }),
   );
-  if (uri !== undefined) await teamRules.use(uri);
-  return uri;
+  if (uri === undefined) return undefined;
+  // The setting holds a path, which is always read on this computer.
+  if (uri.scheme === 'file') {
+    await teamRules.use(uri);
+    return uri;
+  }
+  const refusal = vscode.l10n.t(
+    'Nothing was saved: the rules file must be on a disk of the computer that runs this extension.',
+  );
+  const message = withoutLinks(withLeftoverNote(refusal, uri));
+  const again = vscode.l10n.t('Choose Another File…');
+  const chosen = await vscode.window.showErrorMessage(message, again);
+  return chosen === again ? askForFile(teamRules) : undefined;
 }
 
 /** Edits through the editor, which keeps unsaved changes. */
