@@ -5,6 +5,9 @@ import { waitFor } from '../platform/openTexts';
 /** How long to wait for a text that is known to differ. Megabytes take long on a busy machine. */
 const catchUpTimeoutMs = 30_000;
 
+/** The editors whose cursor a command has placed, perhaps on the line number that it had anyway. */
+export const placedEditors = new WeakSet<vscode.TextEditor>();
+
 /** A text that has grown, which editors show asynchronously. */
 export interface Growth {
   /** Tells VS Code about the new text. */

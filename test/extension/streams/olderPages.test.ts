@@ -1,8 +1,11 @@
 import * as assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import { joinMessages } from '../../../src/sources/model/storedEvents';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { restorePrompts, stubPrompt } from '../answers';
 import { loginOf, someTimeUsecs } from '../auditTexts';
 import {
   activateExtension,
@@ -13,6 +16,8 @@ import {
   showLine,
   until,
   waitForWindow,
+  writeAndOpen,
+  writeWorkspaceFile,
 } from '../openDocuments';
 
 const connection = 'pages';
@@ -37,7 +42,21 @@ function describePlace({ document, selections, visibleRanges }: vscode.TextEdito
   };
 }
 
-describe('large pages of older events in a raw stream', () => {
+/** Scrolls to the middle of the first page, and selects there. */
+async function moveToMiddle(editor: vscode.TextEditor): Promise<void> {
+  editor.selections = [new vscode.Selection(512, 9, 500, 2), new vscode.Selection(520, 1, 520, 1)];
+  editor.revealRange(editor.selection, vscode.TextEditorRevealType.AtTop);
+  await until('it has scrolled', () => editor.visibleRanges[0]!.start.line > 400);
+  await waitForWindow();
+}
+
+/** The extension asks the window where a new editor is, and then moves it. */
+async function waitForMoves(): Promise<void> {
+  await waitForWindow();
+  await waitForWindow();
+}
+
+describe('pages of older events in a raw stream', () => {
   let endpoint: Endpoint;
 
   before(async () => {
@@ -50,6 +69,7 @@ describe('large pages of older events in a raw stream', () => {
     await setSetting('editor.codeLens', false);
   });
   afterEach(async () => {
+    restorePrompts();
     await closeEditors();
     await forgetLargeLogs();
   });
@@ -65,12 +85,7 @@ describe('large pages of older events in a raw stream', () => {
     const document = await vscode.workspace.openTextDocument(uri);
     const atTop = await showLine(document, 0);
     const beside = await vscode.window.showTextDocument(document, vscode.ViewColumn.Two);
-    beside.selections = [
-      new vscode.Selection(512, 9, 500, 2),
-      new vscode.Selection(520, 1, 520, 1),
-    ];
-    beside.revealRange(beside.selection, vscode.TextEditorRevealType.AtTop);
-    await until('it has scrolled', () => beside.visibleRanges[0]!.start.line > 400);
+    await moveToMiddle(beside);
     const places = () => [atTop, beside].map(describePlace);
     const before = places();
 
@@ -79,6 +94,19 @@ describe('large pages of older events in a raw stream', () => {
     await until('the first older page is here', () => document.lineCount > lineCount);
     await waitForWindow();
     assert.deepEqual(places(), before);
+
+    // The dialog is answered just as the document gets a text without its last byte.
+    const copy = await writeWorkspaceFile('pages-copy.log', '');
+    const answer = new Promise((resolve) => {
+      const once = vscode.workspace.onDidChangeTextDocument((event) => {
+        if (event.document !== document) return;
+        once.dispose();
+        resolve(copy);
+      });
+    });
+    stubPrompt('showSaveDialog', () => answer);
+    stubPrompt('showInformationMessage', () => undefined);
+    const saving = vscode.commands.executeCommand('workbench.action.files.saveAs');
 
     const linesBelow: number[] = [];
     const listener = vscode.workspace.onDidChangeTextDocument((event) => {
@@ -94,5 +122,42 @@ describe('large pages of older events in a raw stream', () => {
     assert.ok(linesBelow.length > 0 && Math.max(...linesBelow) <= 1, linesBelow.join());
     const bytes = await vscode.workspace.fs.readFile(uri);
     assert.ok(Buffer.from(whole).equals(bytes), 'the file differs from the stored text');
+    await saving;
+    const saved = await readFile(copy.fsPath, 'utf8');
+    assert.ok(saved !== '' && whole.endsWith(saved), 'the copy does not end as the stored text');
+  });
+
+  /** Hides a stream's tab while its only older page arrives. */
+  async function missPage(name: string) {
+    const events = stored.slice(0, 600);
+    endpoint.store.seed(logGroup, name, events);
+    const uri = streamUri({ connection, logGroup, stream: name });
+    const document = await vscode.workspace.openTextDocument(uri);
+    const editor = await showLine(document, 0);
+    await moveToMiddle(editor);
+    const before = describePlace(editor);
+    await showLine(await writeAndOpen(`${name}.txt`, 'in front'), 0);
+    await vscode.commands.executeCommand('cloudhsm.openOlderEvents', uri);
+    const whole = joinMessages(events);
+    await until('the older page is here', () => document.getText() === whole);
+    return { document, before };
+  }
+
+  it('keep the place in a tab that is hidden meanwhile, and move it only once', async () => {
+    const { document, before } = await missPage('hsm-hidden');
+    const editor = await vscode.window.showTextDocument(document);
+    await until('it is at its place', () => isDeepStrictEqual(describePlace(editor), before));
+    await showLine(await writeAndOpen('pages-again.txt', 'in front'), 0);
+    const again = await vscode.window.showTextDocument(document);
+    await waitForMoves();
+    assert.deepEqual(describePlace(again), before);
+  });
+
+  it('do not move a hidden tab that is opened at a line', async () => {
+    const { document } = await missPage('hsm-chosen');
+    const selection = new vscode.Range(7, 0, 7, 0);
+    const editor = await vscode.window.showTextDocument(document, { selection });
+    await waitForMoves();
+    assert.equal(editor.selection.active.line, 7);
   });
 });

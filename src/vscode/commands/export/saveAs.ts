@@ -15,14 +15,15 @@ export const saveAs: CommandFactory = (context) => async (uri: vscode.Uri) => {
   const folder = proposeFolder(uri.scheme === 'file' ? undefined : uri);
   const target = await askForTarget(vscode.l10n.t('Save a copy'), folder, baseName(uri));
   if (target === undefined) return undefined;
-  // A text over 50 MB has no document.
-  const text = findOpenDocument(uri)?.getText();
+  const stream = context.streams.get(uri);
+  // A stream's document may lack its last byte (see `OlderPages`). A text over 50 MB has no document.
+  const text = stream?.isLoaded === true ? stream.text : findOpenDocument(uri)?.getText();
   const bytes = text === undefined ? await vscode.workspace.fs.readFile(uri) : Buffer.from(text);
   await writeFileAtomically(target, bytes);
   const name = baseName(target);
   return offerToOpen(
     target,
-    context.streams.get(uri)?.hasOlder === true
+    stream?.hasOlder === true
       ? vscode.l10n.t(
           '{0} has only the loaded events. For all events, right-click the stream in the sidebar and choose Download Stream.',
           name,

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { findEnclosingArchive } from '../../../sources/files/archives/archives';
 import { HumanError } from '../../../sources/humanError';
-import { countLineBreaks, waitForLineCount } from '../../streams/editorPositions';
+import { countLineBreaks, placedEditors, waitForLineCount } from '../../streams/editorPositions';
 
 /**
  * Shows a document at a position, even a file that is too large for extensions (over 50 MB).
@@ -29,6 +29,7 @@ export async function showAt(uri: vscode.Uri, position?: vscode.Position): Promi
 
 /** Moves the cursor and scrolls to it. */
 export function revealPosition(editor: vscode.TextEditor, position: vscode.Position): void {
+  placedEditors.add(editor);
   editor.selection = new vscode.Selection(position, position);
   editor.revealRange(
     new vscode.Range(position, position),
