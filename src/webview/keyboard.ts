@@ -32,15 +32,14 @@ export function keepEditingKeys(input: HTMLInputElement): void {
   });
 }
 
-/** Leaves the key after Ctrl+K to VS Code, for chords such as Ctrl+K Enter. */
+/** Leaves the key after Ctrl+K (on a Mac, Cmd+K) to VS Code, for chords such as Ctrl+K Enter. */
 export function leaveChords(): void {
   let waitsUntilMs = 0;
   const listener = (event: KeyboardEvent): void => {
     if (['Control', 'Meta', 'Alt', 'Shift'].includes(event.key)) return;
     const isSecond = event.timeStamp < waitsUntilMs;
-    // In a text box on a Mac, Ctrl+K deletes the rest of the line.
-    const isEdit = event.ctrlKey && event.target instanceof HTMLInputElement;
-    const isFirst = !isSecond && !isEdit && keyName(event) === 'Ctrl+K';
+    const hasModifier = /Macintosh|iPad/.test(navigator.userAgent) ? event.metaKey : event.ctrlKey;
+    const isFirst = !isSecond && hasModifier && keyName(event) === 'Ctrl+K';
     waitsUntilMs = isFirst ? event.timeStamp + chordMs : 0;
     if (isSecond) event.preventDefault();
   };

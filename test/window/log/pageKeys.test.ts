@@ -147,8 +147,24 @@ describe('the keys that the pages take, and those that they leave to VS Code', (
 
   it('leaves Escape if it has nothing to close, and the second key of a chord', async () => {
     const { sent, grid } = await openExplorer();
-    const keys = ['Escape', 'Control+k', 'Shift+ArrowDown', 'ArrowDown'];
+    const keys = ['Escape', 'ControlOrMeta+k', 'Shift+ArrowDown', 'ArrowDown'];
     assert.deepEqual(await press(grid, ...keys), ['Escape', 'k', 'ArrowDown']);
     assert.equal((await sent('select')).length, 1);
+  });
+
+  it('begins a chord only with the system’s own modifier, in a text box too', async () => {
+    const { grid } = await openExplorer();
+    for (const [system, own, other] of [
+      ['Macintosh', 'Meta', 'Control'],
+      ['X11; Linux', 'Control', 'Meta'],
+    ]) {
+      await page.evaluate(
+        `void Object.defineProperty(navigator, 'userAgent', { value: '${system}', configurable: true })`,
+      );
+      for (const target of [grid, page.getByRole('combobox')]) {
+        assert.deepEqual(await press(target, `${own}+k`, 'ArrowDown'), ['k', 'ArrowDown'], system);
+        assert.deepEqual(await press(target, `${other}+k`, 'ArrowDown'), ['k'], system);
+      }
+    }
   });
 });
