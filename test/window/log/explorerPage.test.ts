@@ -529,6 +529,16 @@ describe("the explorer's page in a browser of its own", () => {
     assert.equal(await facet.isVisible(), false);
   });
 
+  it('spends no Escape on the filters once a narrow tab has been widened', async () => {
+    await open({ size: { width: 600, height: 700 } });
+    await show({ search: 'failed' });
+    await page.getByRole('button', { name: 'Filters' }).click();
+    await page.setViewportSize({ width: 970, height: 700 });
+    await page.getByRole('button', { name: 'Filters' }).waitFor({ state: 'hidden' });
+    await page.getByRole('treegrid').press('Escape');
+    assert.ok((await view.sent()).some((one) => one.type === 'search' && one.text === ''));
+  });
+
   it('shows hostile text as plain text in every part of the page', async () => {
     await open();
     for (const { text, mark } of hostileTexts) {

@@ -175,8 +175,10 @@ export class EventsView implements PageView<EventsMessage> {
 
   private handleKey(key: string): boolean {
     if (key !== 'Escape') return false;
+    // A wide tab has no button, and its filters cover nothing.
+    const isCovered = this.showsFilters && this.tools.offsetWidth > 0;
     if (this.details.hasFocus) this.table.focus();
-    else if (this.showsFilters) {
+    else if (isCovered) {
       this.showFilters(false);
       this.tools.focus();
     } else return false;
