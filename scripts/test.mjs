@@ -188,7 +188,8 @@ function counted(part, { output, problem }, ms, mochaCounts, grep) {
     return { part, ms, output, problem: reason, passed: 1 - failed, failed, skipped: 0, failures };
   }
   const { passed, failures, skips } = mochaCounts;
-  const [failed, skipped] = [failures.length, skips.length];
+  const failed = failures.length;
+  const skipped = skips.length;
   if (passed + failed + skipped === 0 && !grep) {
     return { part, ms, output, problem: 'no test ran', passed, failed: 1, skipped };
   }

@@ -38,7 +38,8 @@ describe('the page of an interrupted explorer, in a browser of its own', () => {
   it('withdraws its notice, and is live again, once a busy host answers', async () => {
     const view = await open('', { silentHost: 'No answer' });
     const { page } = view;
-    const [notice, live] = [page.getByText('No answer'), page.locator('.live .dot.on')];
+    const notice = page.getByText('No answer');
+    const live = page.locator('.live .dot.on');
     await notice.waitFor();
     assert.equal(await live.count(), 0);
     await view.send({ type: 'ping' });

@@ -230,7 +230,8 @@ function describeAllClear(
           : isPart
             ? l10n.t('No open incidents in the loaded part')
             : l10n.t('No open incidents');
-  const [all, span] = [rules.rules.length, format.span(record.firstUsecs, record.lastUsecs)];
+  const all = rules.rules.length;
+  const span = format.span(record.firstUsecs, record.lastUsecs);
   const tested = all - new Set(notTested.map(({ rule }) => rule.id)).size;
   return {
     title,

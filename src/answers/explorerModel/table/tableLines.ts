@@ -151,7 +151,8 @@ export class TableLines {
       const last = at(count - 1);
       const start = this.firsts[index] ?? 0;
       if (first.kind === 'fold' && last.kind === 'fold') {
-        const [low, high] = [Math.min(first.fold, last.fold), Math.max(first.fold, last.fold)];
+        const low = Math.min(first.fold, last.fold);
+        const high = Math.max(first.fold, last.fold);
         if (fold >= low && fold <= high) found = start + Math.abs(fold - first.fold);
       } else if (first.kind === 'inner' && first.fold === fold && event !== undefined) {
         return start + Math.abs(event - first.event);

@@ -75,7 +75,9 @@ export class Activity implements Act {
     readonly subject: ActivitySubject,
     { verb, object, detail }: Act,
   ) {
-    [this.verb, this.object, this.detail] = [verb, object, detail];
+    this.verb = verb;
+    this.object = object;
+    this.detail = detail;
   }
 
   /** Merges activities of one kind into one activity of the given subject. */

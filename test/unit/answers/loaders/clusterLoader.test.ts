@@ -288,7 +288,8 @@ describe('the logs of a cluster in the explorer', () => {
       { wantsLive: () => true, isVisible: () => true },
       (now) => {
         if (stopping.signal.aborted || storedText(now) === before) return;
-        [text, notes] = [storedText(now), notesText(logs)];
+        text = storedText(now);
+        notes = notesText(logs);
         stopping.abort();
       },
       stopping.signal,

@@ -51,7 +51,8 @@ describe('files in the explorer', () => {
 
   it('free an unpacked archive on reload and on close, unless it is still in use @slow', async () => {
     const archive = write('logs.zip', zipOf({ 'audit.log': Buffer.alloc(6e6, raw) }));
-    const [files, tab] = [new FileLoader(() => [archive]), new AbortController()];
+    const files = new FileLoader(() => [archive]);
+    const tab = new AbortController();
     const editions: LoadedLogs[] = [];
     const reload = (): Promise<void> => {
       files.request({ kind: 'reload' });

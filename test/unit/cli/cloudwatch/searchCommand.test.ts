@@ -142,11 +142,9 @@ describe('the search command', () => {
       return stdout.trimEnd().split('\n');
     };
     const [one = '', other = ''] = streams.map(({ name }) => name);
-    const [ofOne, ofOther, ofBoth] = [
-      await searchStreams(one),
-      await searchStreams(other),
-      await searchStreams(one, other),
-    ];
+    const ofOne = await searchStreams(one);
+    const ofOther = await searchStreams(other);
+    const ofBoth = await searchStreams(one, other);
     assert.ok(ofOne.length > 0 && ofOther.length > 0);
     assert.deepEqual([...ofBoth].sort(), [...ofOne, ...ofOther].sort());
     const times = ofBoth.map((line) => (JSON.parse(line) as { time: string }).time);

@@ -43,7 +43,8 @@ describe('the MCP server', () => {
   ): Promise<Assistant> {
     const parsed = parseCommandLine(['mcp', ...operands], cliCommands);
     assert.equal(parsed.kind, 'run');
-    const [input, output] = [new PassThrough(), new PassThrough()];
+    const input = new PassThrough();
+    const output = new PassThrough();
     const io = {
       ...createNodeDisk({ standardInput: () => input }),
       isTerminal: false,
@@ -124,11 +125,10 @@ describe('the MCP server', () => {
       assert.ok(printed.length > 0, member);
       assert.deepEqual(one, other);
     };
-    const [audit, state] = [await json('audit'), await json('state')];
-    const [overview, findings] = [
-      await assistant.lists('overview'),
-      await assistant.lists('findings'),
-    ];
+    const audit = await json('audit');
+    const state = await json('state');
+    const overview = await assistant.lists('overview');
+    const findings = await assistant.lists('findings');
     assertSameMember(overview.incidents, audit.incidents, 'id');
     assertSameMember(findings.incidents, audit.incidents, 'headline');
     assertSameMember(findings.routine, audit.routine, 'howOften');

@@ -11,7 +11,8 @@ describe('a terminal', () => {
 
   it('gets a notice while standard input is silent, but redirected standard error does not', async () => {
     const stderrOf = async (isTTY: boolean, silentMs: number): Promise<string> => {
-      const [stdin, stderr] = [new PassThrough(), Object.assign(new PassThrough(), { isTTY })];
+      const stdin = new PassThrough();
+      const stderr = Object.assign(new PassThrough(), { isTTY });
       const streams = { stdin, stdout: process.stdout, stderr } as unknown as NodeJS.Process;
       const waiting = processIo(streams, { onInterrupt: () => () => undefined }).hasPipedInput?.();
       mock.timers.tick(silentMs);
@@ -30,7 +31,8 @@ describe('a terminal', () => {
   });
 
   it('gets no notice about standard input that has ended without data', async () => {
-    const [stdin, stderr] = [new PassThrough(), Object.assign(new PassThrough(), { isTTY: true })];
+    const stdin = new PassThrough();
+    const stderr = Object.assign(new PassThrough(), { isTTY: true });
     const streams = { stdin, stdout: process.stdout, stderr } as unknown as NodeJS.Process;
     stdin.end();
     mock.timers.enable({ apis: ['setTimeout'] });

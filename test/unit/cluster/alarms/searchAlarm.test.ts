@@ -132,7 +132,8 @@ describe('the events that the alarm for a search counts', () => {
       'user:admin',
       '"op_code"',
     ];
-    let [planned, refused] = [0, 0];
+    let planned = 0;
+    let refused = 0;
     fc.assert(
       fc.property(searchTrees(terms), (tree) => {
         const search = printSearchTree(tree);

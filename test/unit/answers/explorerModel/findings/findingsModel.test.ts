@@ -121,7 +121,9 @@ describe('the Findings view', () => {
   });
 
   it('filters like audit --where, but shows each matching incident in full @slow', () => {
-    const [model, view, whole] = [explore(), new FindingsModel(), audit()];
+    const model = explore();
+    const view = new FindingsModel();
+    const whole = audit();
     for (const search of ['key:262155', 'by:backup_officer', 'is:failed', 'user:signing_app']) {
       atOnce(model.search(search));
       const shown = shownFindings(model, { lengths }, view).verdict!;

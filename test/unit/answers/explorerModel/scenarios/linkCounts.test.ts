@@ -105,7 +105,8 @@ class LinkFollower {
     const { search, tab } = this;
     // Each is completed at the bar.
     for (const typed of [`${search} user:|`, `-by:| ${search}`, `${search} key:1,|`]) {
-      const [caret, text] = [typed.indexOf('|'), typed.replace('|', '')];
+      const caret = typed.indexOf('|');
+      const text = typed.replace('|', '');
       const { from, items } = tab.suggest(text, caret);
       for (const { insert, detail } of items.slice(0, 2)) {
         const whole = text.slice(0, from) + insert + text.slice(caret);

@@ -78,10 +78,8 @@ describe('a failed assumption', () => {
   });
 
   it('can explain only the findings of rules that depend on it', () => {
-    const [copies, lists] = [
-      'masked-copy-out key-not-copied key-inserted',
-      'key-not-logged deleted-key-listed key-gone',
-    ];
+    const copies = 'masked-copy-out key-not-copied key-inserted';
+    const lists = 'key-not-logged deleted-key-listed key-gone';
     const all = atOnce(checkAssumptions(contextOfScript([login])));
     assert.deepEqual(Object.fromEntries(all.map(({ id, rules }) => [id, rules.join(' ')])), {
       'known-opcodes': 'unknown-command',
