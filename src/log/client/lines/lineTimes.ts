@@ -172,6 +172,8 @@ const anyDate = /\b(\d{4})[-/](\d\d)[-/](\d\d)[T \u00a0](\d\d:\d\d:\d\d)/;
 const journalHeader = /^-- (?:Logs begin|Journal begins) at ([^,]*)(?:, ends? at (.*))?/;
 /** A zone without a name is printed as `-03` or `+0545`. */
 const journalZone = /:\d\d ([A-Z]{3,4}|[+-](?:0\d|1[0-4])(?:[0-5]\d)?)\b/;
+/** The tz database also gives these names to Havana and Manila, so a host's zone cannot be told from them. */
+const sharedZoneNames = new Set(['CDT', 'PST']);
 const leapDay = /(?:\b(?:feb|févr)\.? 29|\b[IWEF]0229) \d\d:/i;
 
 /**
@@ -182,7 +184,9 @@ function findJournalZoneMs(lines: readonly string[]): number {
   const ends = lines.flatMap((line) => journalHeader.exec(withoutDecoration(line))?.slice(1) ?? []);
   const zones = new Set(ends.map((end: string | undefined) => journalZone.exec(end ?? '')?.[1]));
   const [zone] = zones;
-  return zone === undefined || zones.size > 1 ? 0 : offsetOf(zone) || 0;
+  return zone === undefined || zones.size > 1 || sharedZoneNames.has(zone)
+    ? 0
+    : offsetOf(zone) || 0;
 }
 
 /**

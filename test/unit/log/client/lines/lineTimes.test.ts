@@ -174,6 +174,8 @@ describe('the zone in the header of journalctl', () => {
     'its ends name two zones': header('CET', 'CEST'),
     'it has no end': '-- Journal begins at Mon 2026-04-06 08:00:01 CEST. --',
     'its name has several meanings': header('IST'),
+    'its name is that of both Los Angeles and Manila': header('PST'),
+    'its name is that of both Chicago and Havana': header('CDT'),
     'its name is unknown': header('WITA'),
     'another header names another': `${header('CEST')}\n${header('PDT')}`,
     'the header is part of a message': `2026-05-01 08:00:00 user ${header('CEST')}`,
