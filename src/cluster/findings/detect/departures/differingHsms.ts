@@ -27,7 +27,7 @@ import {
   startUsecsOf,
 } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
-import { isStillGoing } from '../events/refusals';
+import { findLastReadLoginUsecs, isStillGoing } from '../events/refusals';
 
 /** A command that some HSMs certainly lack, or a login that they refused. */
 class PartialRow extends ActionRow {
@@ -135,9 +135,10 @@ function* findPartialLogins(
     else runs.push(run);
   }
   for (const own of runs) {
-    const { activity, index = 0 } = own.at(-1) ?? {};
-    const isOngoing = isStillGoing(own, index + 1 !== activity?.count, context);
+    const activity = own.at(-1)?.activity;
     const user = activity?.user ?? '';
+    const hasSucceeded = findLastReadLoginUsecs(user, context) > endUsecsOf(own);
+    const isOngoing = isStillGoing(own, hasSucceeded, context, own === runs.at(-1));
     const time = startUsecsOf(own);
     const { passwords = [], created } = context.facts.userAt(user, time) ?? {};
     const change = passwords.findLast((one) => one.timeUsecs < time) ?? created;

@@ -106,8 +106,7 @@ export function* findRefusalSeries(
         ? [refusal]
         : [];
     });
-    const lastReadLogin =
-      logins.get(user)?.times.findLast((time) => !facts.unread.has(time)) ?? -Infinity;
+    const lastReadLogin = findLastReadLoginUsecs(user, context);
     const resting = findRestStart(refusals, lastReadLogin, context);
     const seriesOf = (rows: readonly Refusal[]): RefusalSeries => {
       const nextLogin = logins.get(user)?.loginAfter(endUsecsOf(rows));
@@ -127,6 +126,11 @@ export function* findRefusalSeries(
     all.set(user, context.splitOccasions(refusals).map(seriesOf));
   }
   return all;
+}
+
+/** A user's last login in the time that was read, or -Infinity. One that a search has found ends no failure. */
+export function findLastReadLoginUsecs(user: string, { history, facts }: AuditContext): number {
+  return history.logins.get(user)?.times.findLast((time) => !facts.unread.has(time)) ?? -Infinity;
 }
 
 /**

@@ -8,7 +8,7 @@ import { surgeMeasure, findSurges, type Surge } from '../departures/surges';
 import type { Detection, Detector } from '../detector';
 import { linkRefusals } from './refusalCauses';
 import { describeSpray, formatAbsentUser, refusalGuidance } from './refusalWording';
-import { isStillGoing, type Refusal, type RefusalSeries } from './refusals';
+import { findLastReadLoginUsecs, isStillGoing, type Refusal, type RefusalSeries } from './refusals';
 import { classifyRefusals, claimRefusals, endsInLogin } from './refusedLogins';
 
 /** Finds a few guesses every few hours, at one name or at many, which stay below the threshold for one series. */
@@ -33,10 +33,10 @@ export const slowRefusals: Detector<Refusal> = {
     }
     for (const own of unreported) {
       const all = own.flatMap((one) => (reported.has(one) ? [] : one.rows));
-      const logins = context.history.logins.get(own[0]?.user ?? '');
+      const lastReadLogin = findLastReadLoginUsecs(own[0]?.user ?? '', context);
       for (const surge of yield* findSlowSurges(all, undefined, spreeOccasions, context)) {
         const rows = all.slice(surge.from, surge.to);
-        const hasSucceeded = logins?.loginAfter(startUsecsOf(rows)) !== undefined;
+        const hasSucceeded = lastReadLogin > startUsecsOf(rows);
         yield {
           ...reportSlowSurge('refused-logins', rows, surge, context),
           ...linkRefusals('refused-logins', rows, context),

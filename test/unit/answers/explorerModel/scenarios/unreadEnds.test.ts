@@ -16,12 +16,13 @@ function repeat(event: string, until: number): readonly string[] {
 function listFailures(
   lines: readonly string[],
   unread: Reading['unread'] = [[edge, 30 * day]],
+  { question = 'failing', isCached = false } = {},
 ): readonly string[] {
   const script = ['0 a 3.1 LOGIN settlement', '1 a 3.1 LOGOUT settlement', ...lines];
   script.sort((one, other) => parseFloat(one) - parseFloat(other));
-  const { verdict } = partlyReadExplorer(script, { unread, found: /./ }).facts;
+  const { verdict } = partlyReadExplorer(script, { unread, found: /./, isCached }).facts;
   return verdict!.findings
-    .filter(({ plain }) => plain.question === 'failing')
+    .filter(({ plain }) => plain.question === question)
     .map(({ rule, level, isOngoing }) => `${rule.id} ${level} ${isOngoing ? 'ongoing' : 'over'}`)
     .sort();
 }
@@ -57,6 +58,42 @@ describe('a failure that lasts until the end of the time that was read', () => {
       assert.match(reading(2 * hour).join(), /^\S+ \w+ over$/);
     });
   }
+
+  it('stays ongoing as slow refusals if a search finds a later login', () => {
+    const slow = Array.from({ length: 12 }, (_, at) => `${edge - 1 - at * 3 * hour} a ${refusal}`);
+    const without = listFailures(slow, undefined, { question: 'more', isCached: true });
+    assert.match(without.join(), /^refused-logins \w+ ongoing$/);
+    const login = (second: number): string => `${second} a 2.1 LOGIN settlement`;
+    assert.deepEqual(
+      listFailures([...slow, login(15 * day)], undefined, { question: 'more', isCached: true }),
+      without,
+    );
+    assert.match(
+      listFailures([...slow, login(edge - hour)], undefined, {
+        question: 'more',
+        isCached: true,
+      }).join(),
+      /over$/,
+    );
+  });
+
+  it('stays ongoing as hsms-differ if a search finds a later login', () => {
+    const partial = [330, 320, 310, 300].flatMap((ago) => [
+      `${edge - ago} a 5.1 LOGIN settlement`,
+      `${edge - ago}.1 b ${refusal}`,
+    ]);
+    const listWith = (...lines: readonly string[]): string =>
+      listFailures(['0 b 1.1 LOGIN pay_api', ...partial, ...lines], undefined, {
+        question: 'differing',
+        isCached: true,
+      }).join();
+    const login = (second: number): readonly string[] => [
+      `${second} a 2.1 LOGIN settlement`,
+      `${second}.1 b 2.1 LOGIN settlement`,
+    ];
+    assert.match(listWith(...login(15 * day)), /^hsms-differ \w+ ongoing$/);
+    assert.match(listWith(...login(edge - 100)), /^hsms-differ \w+ over$/);
+  });
 
   it('is over if it had stopped in the time that was read', () => {
     const outage = [resetAt(edge - 2 * hour), ...repeat(refusal, edge - hour)];
