@@ -20,6 +20,7 @@ export interface CommandDetails extends Timed {
   readonly hsm: string;
   readonly sender?: Sender;
   readonly by: string | undefined;
+  readonly shownBy?: string | undefined;
   readonly user: string | undefined;
   readonly isOwnAccount: boolean | undefined;
   readonly handles: readonly string[];
@@ -87,12 +88,11 @@ export function formatUsers(names: readonly string[], isShort: boolean): string 
 
 /** Who sent some commands. Names are given only if they are known for every command. */
 export function nameSenders(rows: readonly CommandDetails[]): Doer {
+  const names = rows.map(({ by, shownBy }) => by ?? shownBy);
+  if (!names.includes(undefined)) return formatUsers(distinct(names), true);
   const [only, ...others] = new Set(rows.map(({ sender }) => sender));
-  if (typeof only === 'symbol' && others.length === 0) return { phrase: only.description ?? '' };
-  const names = rows.map(({ by }) => by);
-  return names.includes(undefined)
-    ? { phrase: l10n.t('someone') }
-    : formatUsers(distinct(names), true);
+  const isOne = typeof only === 'symbol' && others.length === 0;
+  return { phrase: isOne ? (only.description ?? '') : l10n.t('someone') };
 }
 
 /** Formats the senders for the middle of a sentence. */

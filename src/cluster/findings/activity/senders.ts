@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../../log/collections/maps';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import type { EventRef } from '../../record/recordLog';
+import { logOf, rowOf, type EventRef } from '../../record/recordLog';
 import { formatName } from '../../phrases';
 
 /**
@@ -10,7 +10,10 @@ import { formatName } from '../../phrases';
  */
 export type Sender = string | symbol | undefined;
 
-/** Says who sent a command. A sender without a name always gets the same symbol. */
+/**
+ * Says who sent a command. A sender without a name always gets the same symbol. A name that only a copy shows is not
+ * used, because one connection's deletions would then be counted apart wherever the other HSM's log ends or has a gap.
+ */
 export class SenderIds {
   /** Keyed by the boot of an HSM, because connection numbers restart at each. User ids use the key `undefined`. */
   private readonly unnamed = new Map<object | undefined, Map<string, symbol>>();
@@ -18,7 +21,7 @@ export class SenderIds {
   constructor(private readonly record: ClusterRecord) {}
 
   of(event: EventRef): Sender {
-    const { name } = this.record.senderOf(event, false);
+    const { name } = this.record.senderAt(logOf(event), rowOf(event), false);
     const trace = name === undefined ? this.record.senderTraceOf(event) : undefined;
     if (trace === undefined) return name;
     const isId = typeof trace === 'string';

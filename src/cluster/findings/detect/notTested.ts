@@ -4,6 +4,7 @@ import type { Steps } from '../../../log/collections/slices';
 import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
+import type { Activity } from '../activity/activity';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { ruleForAct } from '../activity/actRules';
@@ -137,7 +138,7 @@ export function listVerdictNotes(context: AuditContext): {
     );
   const unnamed = context.history.activities
     .filter(({ isUnnamed }) => isUnnamed)
-    .reduce((sum, one) => sum + one.countBetween(facts.fromUsecs, Infinity), 0);
+    .reduce((sum, one) => sum + countUnnamed(one, facts), 0);
   const logName = capitalised(facts.unread.logName);
   if (unnamed === 1) note('{0} does not show who sent 1 command on a key or user.', logName);
   if (unnamed > 1)
@@ -174,4 +175,12 @@ export function listVerdictNotes(context: AuditContext): {
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }
   return { notes, warnings };
+}
+
+/** How many of an unnamed sender's acts in the period have no name in a copy either. */
+function countUnnamed(activity: Activity, { record, fromUsecs }: RecordFacts): number {
+  let count = 0;
+  for (let at = activity.indexAt(fromUsecs); at < activity.count; at++)
+    if (record.findNamingCopy(activity.refs.at(at)) === undefined) count++;
+  return count;
 }

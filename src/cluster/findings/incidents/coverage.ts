@@ -112,12 +112,7 @@ export function isOfRefusals(finding: Finding): boolean {
 export function collectFootprint(findings: readonly Finding[], context: AuditContext): Footprint {
   const footprint = new Footprint(context);
   for (const finding of findings)
-    for (const row of uncutRowsOf(finding)) {
-      // Version 0.10.0 did not count a sender that only a copy names, and that must not reopen what it reviewed.
-      const isNamedByCopy =
-        row instanceof ActionRow && context.facts.record.findNamingCopy(row.event) !== undefined;
-      footprint.add(finding, row, { ignored: isNamedByCopy ? ['users'] : [] });
-    }
+    for (const row of uncutRowsOf(finding)) footprint.add(finding, row);
   return footprint;
 }
 

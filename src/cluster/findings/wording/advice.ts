@@ -119,7 +119,7 @@ function adviseRepair(
   const byHarm = groupBy(harms, ({ harm }) => harm);
   const added = new Set(byHarm.get('admin')?.flatMap(({ rows }) => rows.map(({ user }) => user)));
   const exposed = distinct([
-    ...harms.flatMap(({ merged }) => actsOf(merged.plain).map(({ by }) => by)),
+    ...harms.flatMap(({ merged }) => actsOf(merged.plain).map(({ shownBy }) => shownBy)),
     ...builtIn.flatMap(({ merged }) => listExposedUsers(merged)),
   ]).filter((user) => !added.has(user) && exists(user, facts));
   const began = topics.reduce((least, { merged }) => Math.min(least, merged.timeUsecs), Infinity);

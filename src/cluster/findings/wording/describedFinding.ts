@@ -165,7 +165,11 @@ export class DescribedFinding implements IncidentStep {
   }
 
   get involvement(): InvolvedParties {
-    return (this.knownInvolvement ??= listInvolved(this.plain));
+    if (this.knownInvolvement !== undefined) return this.knownInvolvement;
+    const involved = listInvolved(this.plain);
+    const senders = actionsIn(this.plain.rows).map(({ shownBy }) => shownBy);
+    const users = distinct([...involved.users, ...senders]);
+    return (this.knownInvolvement = { ...involved, users });
   }
 
   get users(): readonly string[] {

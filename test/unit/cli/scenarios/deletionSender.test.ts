@@ -4,6 +4,7 @@ import { runCommand } from '../fakeIo';
 
 interface Report {
   readonly incidents: readonly { id: string; headline: string; review: string | null }[];
+  readonly findings: readonly { level: string; users: readonly string[] }[];
   readonly keyChanges: readonly { by: string | null }[];
   readonly evidence: readonly { text: string }[];
 }
@@ -75,6 +76,58 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
   it('has none if the first HSM deleted a session key of its own', async () => {
     const own = [login, '0 b 2.1 -', '99 b 2.1 GENERATE_KEY 7', ...deletions.slice(1)];
     assert.deepEqual(await listDeleters(own), [null]);
+  });
+
+  /** The later HSM's log has only the first of the deletions. */
+  const deleteKeys = (count: number, copied: number): readonly string[] => [
+    login,
+    '0 b 2.1 -',
+    ...Array.from({ length: count }, (_, at) => [
+      `${100 + at * 5} b 2.1 DESTROY_OBJECT ${70 + at}`,
+      ...(at < copied ? [`${100 + at * 5}.02 a 1.1 DESTROY_OBJECT ${70 + at}`] : []),
+    ]).flat(),
+  ];
+
+  for (const [copied, who] of [
+    [6, 'Someone on connection 0x\\w+'],
+    [12, 'bob'],
+  ] as const) {
+    it(`counts with the others of its connection if ${copied} of 12 have a name`, async () => {
+      const { incidents, findings } = await audit(deleteKeys(12, copied));
+      assert.match(
+        incidents.map(({ headline }) => headline).join(),
+        new RegExp(`^${who} deleted 12 keys$`),
+      );
+      assert.deepEqual(
+        findings.map(({ level, users }) => [level, users]),
+        [['high', ['bob']]],
+      );
+    });
+  }
+
+  it('is not among the commands whose sender the log does not show', async () => {
+    assert.match(await run(deleteKeys(12, 5), 'audit'), /does not show who sent 7 commands/);
+  });
+
+  it('keeps its own incident beside one that names the same user', async () => {
+    const earlier = ['50 a 1.1 DESTROY_OBJECT 6', '50.02 b 2.1 DESTROY_OBJECT 6'];
+    const { incidents } = await audit([login, deletions[0]!, ...earlier, ...deletions.slice(1)]);
+    const [alone] = (await audit(script)).incidents;
+    assert.deepEqual(incidents.map(({ headline }) => headline).sort(), [
+      'bob deleted key 6',
+      'bob deleted key 7',
+    ]);
+    assert.ok(incidents.some(({ id }) => id === alone!.id));
+  });
+
+  it('has its sender if only the last of three HSMs has the login', async () => {
+    const three = [
+      login,
+      '0 c 3.1 -',
+      ...deletions.toSpliced(2, 0, '100.5 c 3.1 DESTROY_OBJECT 7'),
+    ];
+    assert.equal((await audit(three)).incidents[0]!.headline, 'bob deleted key 7');
+    assert.deepEqual(await listDeleters(three), ['bob']);
   });
 
   it('stays closed by a review that counted no sender', async () => {

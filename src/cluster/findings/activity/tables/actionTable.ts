@@ -78,6 +78,11 @@ export class ActionRow implements FactRow<Columns> {
     return typeof this.sender === 'string' ? this.sender : undefined;
   }
 
+  /** Like `by`, or else the name that only a copy shows. It is for display, never for counting or linking. */
+  get shownBy(): string | undefined {
+    return this.by ?? this.facts.record.senderOf(this.event, false).name;
+  }
+
   get hsm(): string {
     return this.facts.hsmOf(this.event);
   }

@@ -152,7 +152,7 @@ function describeFailures(rows: readonly ActionRow[], context: AuditContext): Wo
   const count = formatSeriesAmount(formatInteger(rows.length), rows, context);
   const counted = [count, rows.length === 1 ? l10n.t('command') : kind];
   const action =
-    areAttempts(rows, facts) && rows.every(({ by }) => by === rows[0]?.by)
+    areAttempts(rows, facts) && rows.every(({ shownBy }) => shownBy === rows[0]?.shownBy)
       ? l10n.t('was refused {0} {1}', ...counted)
       : l10n.t('had {0} failed {1}', ...counted);
   return {
