@@ -22,7 +22,10 @@ import {
 
 const connection = 'pages';
 const logGroup = '/aws/cloudhsm/cluster-pages';
-const stream = 'hsm-pages';
+
+let streamCount = 0;
+/** VS Code keeps a stream's document for minutes, so a second try needs another stream. */
+const newStream = (): string => `hsm-pages${++streamCount}`;
 
 /** The first page, two full ones and a part of another. */
 const stored = Array.from({ length: 7000 }, (_, sequence) => ({
@@ -79,6 +82,7 @@ describe('pages of older events in a raw stream', () => {
   });
 
   it('keep the place in every editor, and are not inserted above many lines, which stalls the host', async () => {
+    const stream = newStream();
     endpoint.store.seed(logGroup, stream, stored);
     const uri = streamUri({ connection, logGroup, stream });
     const openOlder = () => vscode.commands.executeCommand('cloudhsm.openOlderEvents', uri);
@@ -128,15 +132,16 @@ describe('pages of older events in a raw stream', () => {
   });
 
   /** Hides a stream's tab while its only older page arrives. */
-  async function missPage(name: string) {
+  async function missPage() {
+    const stream = newStream();
     const events = stored.slice(0, 600);
-    endpoint.store.seed(logGroup, name, events);
-    const uri = streamUri({ connection, logGroup, stream: name });
+    endpoint.store.seed(logGroup, stream, events);
+    const uri = streamUri({ connection, logGroup, stream });
     const document = await vscode.workspace.openTextDocument(uri);
     const editor = await showLine(document, 0);
     await moveToMiddle(editor);
     const before = describePlace(editor);
-    await showLine(await writeAndOpen(`${name}.txt`, 'in front'), 0);
+    await showLine(await writeAndOpen(`${stream}.txt`, 'in front'), 0);
     await vscode.commands.executeCommand('cloudhsm.openOlderEvents', uri);
     const whole = joinMessages(events);
     await until('the older page is here', () => document.getText() === whole);
@@ -144,7 +149,7 @@ describe('pages of older events in a raw stream', () => {
   }
 
   it('keep the place in a tab that is hidden meanwhile, and move it only once', async () => {
-    const { document, before } = await missPage('hsm-hidden');
+    const { document, before } = await missPage();
     const editor = await vscode.window.showTextDocument(document);
     await until('it is at its place', () => isDeepStrictEqual(describePlace(editor), before));
     await showLine(await writeAndOpen('pages-again.txt', 'in front'), 0);
@@ -154,7 +159,7 @@ describe('pages of older events in a raw stream', () => {
   });
 
   it('do not move a hidden tab that is opened at a line', async () => {
-    const { document } = await missPage('hsm-chosen');
+    const { document } = await missPage();
     const selection = new vscode.Range(7, 0, 7, 0);
     const editor = await vscode.window.showTextDocument(document, { selection });
     await waitForMoves();
