@@ -50,6 +50,8 @@ export async function replaceFile(
     const beside = await lock(path, before && 0o600).catch(ignoreRefusal);
     copy = beside ?? (await lockInTemporaryFolder(`${before?.dev}-${before?.ino}`));
     const hasSameAccess = before && beside && copyAccess(before, beside.path);
+    // A bucket refuses `chmod` too, but unlike on a share, its files must not be written in place.
+    if (hasSameAccess === false) await assertCanRename(dirname(path));
     await fill(copy.path);
     const isInPlace =
       before && (!hasSameAccess || isMounted(path) || !mayRename(before, fs.statSync(copy.path)));
@@ -57,6 +59,7 @@ export async function replaceFile(
       copy.keep();
     else await overwriteFile(path, copy);
   } catch (error) {
+    discard(copy);
     throw writeError(error);
   } finally {
     copy?.remove();
@@ -69,6 +72,27 @@ export function assertReplaceable(file: string): void {
     fs.accessSync(fs.existsSync(file) ? file : dirname(file), fs.constants.W_OK);
   } catch (error) {
     throw writeError(error);
+  }
+}
+
+/** @throws the error of the file system if an empty file cannot be renamed in the folder */
+async function assertCanRename(folder: string): Promise<void> {
+  const scratch = await lock(join(folder, crypto.randomUUID()));
+  const renamed = new TemporaryPath(() => `${scratch.path}-renamed`);
+  try {
+    await renameFile(scratch.path, renamed.path);
+  } finally {
+    discard(scratch);
+    discard(renamed);
+  }
+}
+
+/** Removes a file if it can. A bucket may refuse that too, which must not hide the first error. */
+function discard(temporary: TemporaryPath | undefined): void {
+  try {
+    temporary?.remove();
+  } catch {
+    temporary?.keep();
   }
 }
 
@@ -85,11 +109,17 @@ function isMounted(path: string): boolean {
 /** Turns an error of the system into a `HumanError`, and returns any other as it is. */
 function writeError(error: unknown): unknown {
   const { code = '', syscall } = error as NodeJS.ErrnoException;
+  if (syscall === undefined) return error;
+  if (syscall !== 'rename' || ![...unsupported, ...refusals].includes(code)) {
+    const sentence =
+      'it cannot be written ({0}). Check its folder, its permissions and the free disk space.';
+    return new HumanError(l10n.t(sentence, code));
+  }
   const sentence =
-    syscall === 'rename' && [...unsupported, ...refusals].includes(code)
-      ? 'it was not written, because files cannot be renamed there ({0}), as in a mounted bucket. Write it to a local disk, then copy it.'
-      : 'it cannot be written ({0}). Check its folder, its permissions and the free disk space.';
-  return syscall === undefined ? error : new HumanError(l10n.t(sentence, code));
+    process.platform === 'win32' && !unsupported.includes(code)
+      ? 'it was not written ({0}). Another program, such as a virus scanner, may be using it. Check the permissions of its folder, then try again.'
+      : 'it was not written, because files cannot be renamed there ({0}), as in a mounted bucket. Write it to a local disk, then copy it.';
+  return new HumanError(l10n.t(sentence, code));
 }
 
 /** @returns false if the file system refuses to set permissions */

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import disk from 'node:fs/promises';
 import * as path from 'node:path';
 import { mock } from 'node:test';
+import timers from 'node:timers/promises';
 import { editFile } from '../../../../../src/sources/files/writing/editFile';
 import { FileBytes } from '../../../../../src/sources/files/fileBytes';
 import { skipOnWindows } from '../../../../host/skips';
@@ -109,8 +110,7 @@ describe('editing a file', () => {
   });
 
   it('names the cause, and writes nothing, if the file system has no rename', async () => {
-    const missing = Object.assign(systemError('ENOSYS'), { syscall: 'rename' });
-    mock.method(disk, 'rename', () => Promise.reject(missing));
+    refuseRename('ENOSYS');
     for (const target of [file, path.join(folder.path, 'b.json')])
       await assert.rejects(
         editFile(target, () => 'new'),
@@ -118,6 +118,59 @@ describe('editing a file', () => {
       );
     assert.deepEqual(state(), ['old', 'a.json']);
   });
+
+  function refuseRename(code: string): void {
+    const error = Object.assign(systemError(code), { syscall: 'rename' });
+    mock.method(disk, 'rename', () => Promise.reject(error));
+    mock.method(timers, 'setTimeout', () => Promise.resolve());
+  }
+
+  for (const code of ['ENOSYS', 'ENOTSUP', 'EPERM']) {
+    it(`leaves it unchanged, with no temporary file, if chmod is refused and rename gives ${code}`, async function () {
+      skipOnWindows(this, 'permissions');
+      mock.method(fs, 'chmodSync', () => assert.fail(systemError('EPERM')));
+      refuseRename(code);
+      await assert.rejects(
+        editFile(file, () => 'new'),
+        new RegExp(`${code}.*mounted bucket`),
+      );
+      assert.deepEqual(state(), ['old', 'a.json']);
+    });
+  }
+
+  it('names the missing rename even if the temporary files cannot be deleted', async () => {
+    for (const call of ['chmodSync', 'rmSync'] as const)
+      mock.method(fs, call, () => assert.fail(systemError('EPERM')));
+    refuseRename('ENOSYS');
+    await assert.rejects(
+      editFile(file, () => 'new'),
+      /ENOSYS.*mounted bucket/,
+    );
+    assert.equal(fs.readFileSync(file, 'utf8'), 'old');
+  });
+
+  for (const [platform, code, message] of [
+    ['win32', 'EBUSY', /EBUSY.*virus scanner/],
+    ['win32', 'EPERM', /EPERM.*virus scanner/],
+    ['win32', 'EACCES', /EACCES.*virus scanner/],
+    ['win32', 'ENOTSUP', /ENOTSUP.*mounted bucket/],
+    ['linux', 'EPERM', /EPERM.*mounted bucket/],
+  ] as const) {
+    it(`names the likely cause if renaming a new file gives ${code} on ${platform}`, async () => {
+      const actual = process.platform;
+      refuseRename(code);
+      Object.defineProperty(process, 'platform', { value: platform });
+      try {
+        await assert.rejects(
+          editFile(path.join(folder.path, 'b.json'), () => 'new'),
+          message,
+        );
+      } finally {
+        Object.defineProperty(process, 'platform', { value: actual });
+      }
+      assert.deepEqual(state(), ['old', 'a.json']);
+    });
+  }
 
   it('keeps the old text and names a complete copy if the disk fills during an in-place write', async () => {
     mock.method(disk, 'rename', () => Promise.reject(systemError('EXDEV')));
