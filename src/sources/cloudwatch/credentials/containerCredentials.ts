@@ -12,7 +12,7 @@ export function fromContainer(): Provider {
       current ??= sdk.fromHttp({ logger });
       return await current(caller);
     } catch (error) {
-      const { code, syscall } = Object(error) as NodeJS.ErrnoException;
+      const { name, code, syscall } = Object(error) as NodeJS.ErrnoException;
       // Without the path, which is the token itself if the two variables were mixed up.
       if (syscall !== undefined)
         throw Object.assign(
@@ -22,7 +22,11 @@ export function fromContainer(): Provider {
           },
         );
       return older(caller).catch(() => {
-        throw error;
+        if (current === undefined || name === 'CredentialsProviderError') throw error;
+        // The SDK passes on the errors of reading an answer, which may quote the token or a secret key.
+        throw new CredentialsProviderError('The response is not of the required format.', {
+          logger,
+        });
       });
     }
   };

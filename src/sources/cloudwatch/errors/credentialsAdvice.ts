@@ -105,6 +105,11 @@ function explainContainerFailure({ code, message }: AwsError): string {
       'There is a line break or another invalid character in the authorization token of the container. Remove it, then try again.',
     );
   }
+  if (message.includes('not of the required format')) {
+    return l10n.t(
+      'The credentials endpoint of the container answered with something other than credentials. Check the address in AWS_CONTAINER_CREDENTIALS_FULL_URI or AWS_CONTAINER_CREDENTIALS_RELATIVE_URI, then try again.',
+    );
+  }
   const status = Number(/responded with status: (\d+)/.exec(message)?.[1]);
   if (status === 429 || status >= 500) {
     const sentence =

@@ -14,12 +14,15 @@ const token = 'not-shown';
 describe('a container whose credentials fail @slow', () => {
   let files: AwsFiles;
   let server: Server;
-  let status: number;
+  /** An HTTP status, or the body of an answer with status 200. */
+  let reply: number | string;
 
   beforeEach(async () => {
     files = await makeAwsFiles();
     server = createServer(({ headers }, response) =>
-      response.writeHead(status).end(JSON.stringify({ Message: headers.authorization })),
+      typeof reply === 'string'
+        ? response.end(reply)
+        : response.writeHead(reply).end(JSON.stringify({ Message: headers.authorization })),
     );
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -41,11 +44,16 @@ describe('a container whose credentials fail @slow', () => {
   });
 
   const withToken = { AWS_CONTAINER_AUTHORIZATION_TOKEN: token };
+  const malformed = /endpoint of the container answered with something other than credentials/;
   for (const [fault, answer, environment, message] of [
     ['throttling', 429, withToken, /too many requests \(HTTP status 429\)/],
     ['a failing endpoint', 503, withToken, /failed \(HTTP status 503\)/],
     ['a refusal', 401, withToken, /has a role.*HTTP status 401.* token/],
     ['a missing role', 404, withToken, /has a role.*try again\.$/],
+    ['an answer that is not JSON', token, withToken, malformed],
+    ['an answer with damaged JSON', `{"SecretAccessKey":${token}}`, withToken, malformed],
+    ['an answer of null', 'null', withToken, malformed],
+    ['an answer without keys', 200, withToken, malformed],
     [
       'a missing token file',
       200,
@@ -60,7 +68,7 @@ describe('a container whose credentials fail @slow', () => {
     ],
   ] as const) {
     it(`names ${fault}, and neither shows nor logs the token`, async () => {
-      status = answer;
+      reply = answer;
       files.setEnvironment(environment);
       await files.writeConfig(
         '[profile p]\nrole_arn = arn:aws:iam::111122223333:role/Auditor\ncredential_source = EcsContainer\n',
