@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import disk from 'node:fs/promises';
@@ -10,11 +10,32 @@ import type { Endpoint } from '../../../endpoint/server';
 import { auditLogText } from '../../../bench/fixtures/auditLog';
 import { skip, skipOnWindows } from '../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
+import { until } from '../../../host/until';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 import { runOnDisk, systemError } from '../fakeIo';
 import { program } from '../program';
 
 const log = auditLogText(20, 1);
+
+function spawnAsFirstProcess(test: Mocha.Context, line: string) {
+  const namespace = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child'];
+  if (spawnSync('unshare', [...namespace, 'true']).status !== 0)
+    skip(test, 'unshare cannot create a process namespace');
+  return spawn('unshare', [
+    ...namespace,
+    'bash',
+    '-c',
+    `exec "$0" "$1" ${line}`,
+    process.execPath,
+    program,
+  ]);
+}
+
+function signalFirstProcess(unshare: ChildProcess, signal: NodeJS.Signals): Promise<unknown[]> {
+  const first = fs.readFileSync(`/proc/${unshare.pid}/task/${unshare.pid}/children`, 'utf8');
+  process.kill(Number.parseInt(first), signal);
+  return once(unshare, 'exit');
+}
 
 describe('the command line in a container', () => {
   let folder: TemporaryFolder;
@@ -98,25 +119,13 @@ describe('the command line in a container', () => {
     ['SIGINT', 130, '-'],
   ] as const) {
     it(`exits with ${code} on ${signal} as the first process, while it waits for ${input === '-' ? 'standard input' : 'a named pipe'} @slow`, async function () {
-      const namespace = ['--user', '--map-root-user', '--pid', '--fork', '--kill-child'];
-      if (spawnSync('unshare', [...namespace, 'true']).status !== 0)
-        skip(this, 'unshare cannot create a process namespace');
-      const child = spawn('unshare', [
-        ...namespace,
-        'bash',
-        '-c',
-        `exec "$0" "$1" decode ${input}`,
-        process.execPath,
-        program,
-      ]);
+      const child = spawnAsFirstProcess(this, `decode ${input}`);
       // The second output shows that the command has finished loading.
       for (const seed of [1, 2]) {
         child.stdin.write(auditLogText(20, seed));
         await once(child.stdout, 'data');
       }
-      const first = fs.readFileSync(`/proc/${child.pid}/task/${child.pid}/children`, 'utf8');
-      process.kill(Number.parseInt(first), signal);
-      assert.deepEqual(await once(child, 'exit'), [code, null]);
+      assert.deepEqual(await signalFirstProcess(child, signal), [code, null]);
     });
   }
 
@@ -129,6 +138,22 @@ describe('the command line in a container', () => {
         { timestamp: Date.now() - 1000, message: auditLogText(1, 1) },
       ]);
     });
+
+    for (const [command, code] of [
+      ['fetch', 1],
+      ['summary', 2],
+      ['streams', 143],
+    ] as const) {
+      it(`exits with ${code} on SIGTERM as the first process, while ${command} waits for AWS @slow`, async function () {
+        endpoint.faults.hold();
+        const child = spawnAsFirstProcess(
+          this,
+          `${command} ${group} --region us-east-1 --endpoint ${endpoint.url}`,
+        );
+        await until('the first request arrives', () => endpoint.requests.length > 0);
+        assert.deepEqual(await signalFirstProcess(child, 'SIGTERM'), [code, null]);
+      });
+    }
 
     it('uses the keys in the environment if its user has no home folder @slow', async () => {
       // Stands in for a user who has no entry in passwd.
