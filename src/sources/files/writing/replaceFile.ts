@@ -47,7 +47,12 @@ export async function replaceFile(
       if (!before || !refusals.includes((error as NodeJS.ErrnoException).code)) throw error;
     };
     // Private until it has the permissions of the file, which it may never get.
-    const beside = await lock(path, before && 0o600).catch(ignoreRefusal);
+    const beside = await lock(path, before && 0o600).catch(async (error: unknown) => {
+      // In a bucket that refuses deletion, the lock of an earlier run is still there.
+      if (fs.existsSync(lockFileOf(path)))
+        await assertCanRename(dirname(path)).catch(throwIfOfRename);
+      return ignoreRefusal(error);
+    });
     copy = beside ?? (await lockInTemporaryFolder(`${before?.dev}-${before?.ino}`));
     const hasSameAccess = before && beside && copyAccess(before, beside.path);
     // A bucket refuses `chmod` too, but unlike on a share, its files must not be written in place.
@@ -85,6 +90,10 @@ async function assertCanRename(folder: string): Promise<void> {
     discard(scratch);
     discard(renamed);
   }
+}
+
+function throwIfOfRename(error: unknown): void {
+  if ((error as NodeJS.ErrnoException).syscall === 'rename') throw error;
 }
 
 /** Removes a file if it can. A bucket may refuse that too, which must not hide the first error. */
@@ -145,10 +154,14 @@ function lockInTemporaryFolder(name: string): Promise<TemporaryPath> {
   });
 }
 
+/** A plain `.lock` may be the user's own, such as that of `flock`. */
+function lockFileOf(path: string): string {
+  return `${path}.cloudhsm-lock`;
+}
+
 /** Creates the lock file for a path as soon as no running process has it. */
 async function lock(path: string, mode = 0o666): Promise<TemporaryPath> {
-  // A plain `.lock` may be the user's own, such as that of `flock`.
-  const file = `${path}.cloudhsm-lock`;
+  const file = lockFileOf(path);
   for (;;) {
     try {
       return new TemporaryPath(() => {

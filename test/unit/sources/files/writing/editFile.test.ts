@@ -138,14 +138,19 @@ describe('editing a file', () => {
     });
   }
 
-  it('names the missing rename even if the temporary files cannot be deleted', async () => {
+  it('names the missing rename even if the temporary files cannot be deleted, also on the next day', async () => {
     for (const call of ['chmodSync', 'rmSync'] as const)
       mock.method(fs, call, () => assert.fail(systemError('EPERM')));
     refuseRename('ENOSYS');
-    await assert.rejects(
-      editFile(file, () => 'new'),
-      /ENOSYS.*mounted bucket/,
-    );
+    for (const target of [file, path.join(folder.path, 'b.json')]) {
+      for (let day = 0; day < 2; day++) {
+        await assert.rejects(
+          editFile(target, () => 'new'),
+          /ENOSYS.*mounted bucket/,
+        );
+        fs.utimesSync(`${target}.cloudhsm-lock`, 0, 0);
+      }
+    }
     assert.equal(fs.readFileSync(file, 'utf8'), 'old');
   });
 
