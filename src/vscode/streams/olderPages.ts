@@ -103,7 +103,10 @@ export class OlderPages implements vscode.Disposable {
   private takeMissed(editor: vscode.TextEditor): number {
     if (!this.arriving.delete(editor) || placedEditors.has(editor)) return 0;
     const tabs = this.hidden.get(editor.document) ?? [];
-    const at = tabs.findLastIndex(({ selection }) => selection.isEqual(editor.selection));
+    // The same line numbers now have other text, so VS Code may have shortened the columns.
+    const at = tabs.findLastIndex(({ selection }) =>
+      editor.document.validateRange(selection).isEqual(editor.selection),
+    );
     return at < 0 ? 0 : (tabs.splice(at, 1)[0]?.missed ?? 0);
   }
 }
