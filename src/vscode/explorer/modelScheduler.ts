@@ -285,6 +285,13 @@ export class ModelScheduler {
     this.due.replay = false;
     await this.inBackground(this.model.replay());
     this.due.checkRules = true;
+    this.due.replay ||= this.needsReplayInOrder;
+  }
+
+  /** Whether Live has ended with rows that were replayed in the order of their arrival. */
+  private get needsReplayInOrder(): boolean {
+    const { state, record } = this.model.facts;
+    return state.isGrowing !== true && record?.isOutOfOrder === true;
   }
 
   private async checkRules(): Promise<void> {
@@ -321,12 +328,12 @@ export class ModelScheduler {
     }
     // What counts as missing depends on what was read.
     if (this.hasOtherUnread(read)) due.replay = true;
-    if (state.isGrowing !== true && model.facts.record?.isOutOfOrder === true) due.replay = true;
     const release = this.lifetime.signal.aborted ? undefined : read.hold?.();
     this.releaseApplied?.();
     this.appliedLogs = read;
     this.releaseApplied = release;
     this.wantedSearch ??= this.failedSearch;
     model.setState(state);
+    due.replay ||= this.needsReplayInOrder;
   }
 }

@@ -179,6 +179,17 @@ describe('the scheduler of a tab in Live', () => {
     assert.equal(tab.model.facts.record.isOutOfOrder, false);
   });
 
+  it('replays the rows in time order if only the last batch is out of order', async () => {
+    await begin({ rowsMs: 1000 });
+    await tab.refuse(1, 1500, 'hsm-bbbbbbbbbbb');
+    await tab.refuse(1, 5000);
+    await tab.wait(5000);
+    await tab.refuse(1, 3000, 'hsm-bbbbbbbbbbb');
+    tab.live = 'off';
+    await tab.update();
+    assert.deepEqual([tab.counts, tab.model.facts.record?.isOutOfOrder], [[24, 24], false]);
+  });
+
   it('shows and checks at once what a search has read', async () => {
     await begin({ rowsMs: 1000, rulesMs: 100 });
     tab.isReading = true;
