@@ -210,7 +210,8 @@ export class ExplorerModel {
     const events = isGrown ? known : new EventColumns();
     const { moves } = events;
     yield* events.read(logs);
-    if (!isGrown || events.moves !== moves) this.actions = new EventActions(events);
+    if (!isGrown) this.actions = new EventActions(events);
+    else if (events.moves !== moves) this.actions = this.actions.afterMove();
     this.currentFacts = {
       ...this.facts,
       logs,

@@ -75,7 +75,19 @@ export class EventActions {
   /** By login, the position of its first disconnection, oldest first. Only recent ones. */
   private readonly disconnections = new Map<EventRef, number>();
 
-  constructor(private readonly events: EventColumns) {}
+  /** By log: how many rows have their senders. */
+  private readonly attributed: number[] = [];
+
+  /** @param attributedBefore the rows whose senders are still right */
+  constructor(
+    private readonly events: EventColumns,
+    private readonly attributedBefore: readonly number[] = [],
+  ) {}
+
+  /** Starts again for events that have moved. They keep their senders, which take most of the time. */
+  afterMove(): EventActions {
+    return new EventActions(this.events, this.attributed);
+  }
 
   /** Annotates the events added since the last call. */
   *annotate(record: ClusterRecord): Steps<void> {
@@ -104,7 +116,9 @@ export class EventActions {
       if (kind === undefined || log === undefined || kind.facts.isCertificate) continue;
       const row = columns.rows[position] ?? 0;
       const hsm = hsmOfRow(log, row);
-      columns.kinds[position] = kinds.withSender(number, record.senderAt(logIndex, row), hsm);
+      if (row >= (this.attributedBefore[logIndex] ?? 0))
+        columns.kinds[position] = kinds.withSender(number, record.senderAt(logIndex, row), hsm);
+      if (row >= (this.attributed[logIndex] ?? 0)) this.attributed[logIndex] = row + 1;
       if (afterGaps.size > 0 && afterGaps.has(toEventRef(logIndex, row)))
         lockouts.resetAfterGap(hsm);
       const { command } = kind;

@@ -18,12 +18,16 @@ import {
   emptyExplorer,
   eventLinesOf,
   exploredCluster,
+  exploredLogs,
   linesOf,
   sentenceOf,
   shownTexts,
   textOf,
 } from '../../../fixtures/exploredCluster';
 import { matchesNaively } from '../../../fixtures/slowSearch';
+import { steadyEvent, steadyHsms } from '../../../fixtures/steadyCluster';
+import type { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
+import { joinMessages } from '../../../../src/sources/model/storedEvents';
 import { LogSet } from '../../../../src/answers/logSet/logSet';
 
 const searches = [
@@ -266,6 +270,25 @@ describe('the explorer', () => {
     }
     const whole = exploredCluster(cluster);
     assert.deepEqual(eventLinesOf(model).map(sentenceOf), eventLinesOf(whole).map(sentenceOf));
+  });
+
+  it('gives senders to the events of an HSM that lags, and keeps those of the rows that move', () => {
+    const names = steadyHsms.slice(0, 2);
+    const logsOf = (...counts: readonly number[]) =>
+      counts.map((length, hsm) => {
+        const events = Array.from({ length }, (_, at) => steadyEvent(hsm, at, 1e12 + 2000 * at));
+        return toExploredLog({ name: names[hsm], log: AuditLog.of(joinMessages(events)) }, hsm);
+      });
+    const senders = ({ facts: { events } }: ExplorerModel) =>
+      Array.from({ length: events.length }, (_, position) => events.kindAt(position)?.who);
+    const model = exploredLogs(logsOf(6, 3));
+    for (let count = 7; count <= 20; count++) {
+      atOnce(model.setLogs(logsOf(count, count - 3)));
+      atOnce(model.replay());
+    }
+    assert.ok(model.facts.events.moves > 0);
+    assert.deepEqual(senders(model), senders(exploredLogs(logsOf(20, 17))));
+    assert.ok(!senders(model).includes(undefined));
   });
 
   it('names the correct actor in each row @slow', () => {
