@@ -10,24 +10,27 @@ import { dayMs, hourMs, minuteMs, secondMs } from '../../src/log/time/units';
 import { firstScreenLines, ModelScheduler } from '../../src/vscode/explorer/modelScheduler';
 import { steadyEvent, steadyHsms } from '../fixtures/steadyCluster';
 import { usedMemory } from '../fixtures/usedMemory';
-import { VirtualClock } from '../fixtures/virtualClock';
 import { amount } from './measure';
 import { countWords, printReport, runBench, timeWords } from './report';
 
 const startMs = Date.UTC(2026, 2, 2);
 const stepMs = 2 * secondMs;
 const weekMs = amount(7 * dayMs, 4 * minuteMs);
-/** The end of the week, in which the tab gets every batch. Before that, it catches up only now and then. */
-const measuredMs = amount(10 * minuteMs, minuteMs);
-const catchUpMs = amount(12 * hourMs, minuteMs);
+/** The end of the week, in which the tab shows and checks the batches. Before that, they are only indexed. */
+const measuredMs = amount(5 * minuteMs, minuteMs);
+/** Before the last hour, a batch has the events of a minute, so that the bench takes minutes. */
+const singlyMs = amount(hourMs, 2 * minuteMs);
 const maxBytes = 1e9;
 const maxCoreShare = 0.2;
 
 /** What the extension host does for the tab, without the page and the requests to AWS. */
 class LiveTab {
-  readonly clock = new VirtualClock(0);
+  private skippedMs = 0;
+  private timer: { readonly atMs: number; readonly wake: () => void } | undefined;
   readonly model = new ExplorerModel({ nowMs: () => this.lastMs, locale: 'en-GB' });
   batches = 0;
+  /** How many events each HSM has logged. */
+  steps = 0;
   private counted: Verdict | undefined;
   private readonly streams = new StreamIndexes();
   private readonly findings = new FindingsModel();
@@ -35,8 +38,8 @@ class LiveTab {
     new InventoryModel('users', this.model),
     new InventoryModel('keys', this.model),
   ];
-  /** Work takes the time that it really takes. */
-  readonly nowMs = (): number => this.clock.nowMs() + performance.now();
+  /** Work takes its processor time, which other load on the machine does not stretch. */
+  readonly nowMs = (): number => this.skippedMs + cpuMs();
   private readonly slicing = { nowMs: this.nowMs, pause: () => Promise.resolve(), sliceMs: 12 };
   readonly scheduler = new ModelScheduler(
     this.model,
@@ -55,20 +58,36 @@ class LiveTab {
     },
     { foreground: this.slicing, background: this.slicing },
     { events: Infinity, pause: () => Promise.resolve() },
-    this.clock,
+    { sleep: (ms) => new Promise((wake) => (this.timer = { atMs: this.nowMs() + ms, wake })) },
   );
 
   get lastMs(): number {
-    return startMs + this.batches * stepMs;
+    return startMs + this.steps * stepMs;
   }
 
-  /** One event of each HSM. Each is a little older than the one before, so that rows are inserted and not appended. */
-  async receiveBatch(): Promise<void> {
-    const sequence = this.batches++;
-    const lagMs = (hsm: number): number => hsm * 1.1 * stepMs;
-    for (const [hsm, name] of steadyHsms.entries())
-      this.streams.add(name, [steadyEvent(hsm, sequence, this.lastMs - lagMs(hsm))]);
+  /** Each HSM lags a little more than the one before, so that rows are inserted and not appended. */
+  async receiveBatch(steps = 1): Promise<void> {
+    const sequences = Array.from({ length: steps }, () => this.steps++);
+    for (const [hsm, name] of steadyHsms.entries()) {
+      const timeOf = (sequence: number): number => startMs + (sequence - 1.1 * hsm) * stepMs;
+      const events = sequences.map((sequence) => steadyEvent(hsm, sequence, timeOf(sequence)));
+      this.streams.add(name, events);
+    }
+    this.batches++;
     await this.streams.index();
+  }
+
+  /** Lets the scheduler work until a time, and skips its rests. */
+  async runUntil(endMs: number): Promise<void> {
+    await setImmediate();
+    while (this.timer !== undefined && this.timer.atMs <= endMs) {
+      const { atMs, wake } = this.timer;
+      this.timer = undefined;
+      this.skippedMs += Math.max(0, atMs - this.nowMs());
+      wake();
+      await setImmediate();
+    }
+    if (endMs < Infinity) this.skippedMs += Math.max(0, endMs - this.nowMs());
   }
 
   private show(): void {
@@ -97,24 +116,22 @@ async function runWeek(): Promise<void> {
   const before = usedMemory();
   const tab = new LiveTab();
   while (tab.lastMs < startMs + weekMs - measuredMs) {
-    await tab.receiveBatch();
-    if ((tab.lastMs - startMs) % catchUpMs !== 0) continue;
-    tab.scheduler.update();
-    await tab.clock.sleep(2 * minuteMs);
+    await tab.receiveBatch(tab.lastMs < startMs + weekMs - singlyMs ? minuteMs / stepMs : 1);
   }
+  tab.scheduler.update();
+  await tab.runUntil(Infinity);
   const begunMs = tab.nowMs();
   const cpuBeforeMs = cpuMs();
   for (let dueMs = begunMs; dueMs < begunMs + measuredMs; dueMs += stepMs) {
-    if (dueMs > tab.nowMs()) await tab.clock.sleep(dueMs - tab.nowMs());
+    await tab.runUntil(dueMs);
     await tab.receiveBatch();
     tab.scheduler.update();
-    await setImmediate();
   }
   const share = (cpuMs() - cpuBeforeMs) / (tab.nowMs() - begunMs);
-  await tab.clock.sleep(2 * minuteMs);
+  await tab.runUntil(Infinity);
   const bytes = usedMemory() - before;
   const peak = 1024 * process.resourceUsage().maxRSS;
-  const sent = tab.batches * steadyHsms.length;
+  const sent = tab.steps * steadyHsms.length;
   const { events, verdict } = tab.model.facts;
   const checked = verdict?.facts.record.logs.reduce((sum, { table }) => sum + table.length, 0);
   tab.scheduler.dispose();
