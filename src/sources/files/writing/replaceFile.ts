@@ -51,7 +51,8 @@ export async function replaceFile(
       // In a bucket that refuses deletion, the lock of an earlier run is still there.
       if (fs.existsSync(lockFileOf(path)))
         await assertCanRename(dirname(path)).catch(throwIfOfRename);
-      return ignoreRefusal(error);
+      ignoreRefusal(error);
+      return undefined;
     });
     copy = beside ?? (await lockInTemporaryFolder(`${before?.dev}-${before?.ino}`));
     const hasSameAccess = before && beside && copyAccess(before, beside.path);
