@@ -285,11 +285,12 @@ class Tail {
     const readable = due.filter((stream) => !this.streams.isSuspended(stream));
     const open = readable.map((stream) => ({
       stream,
+      isQuiet: which === 'unconfirmed' && !stream.isUnconfirmed,
       pages: stream.read(source, signal, { ...how, isBacklog, toMs }),
     }));
     try {
       for (let next = open.shift(); next !== undefined; next = open.shift()) {
-        const events = await this.nextPage(next.stream, next.pages);
+        const events = await this.nextPage(next.stream, next.pages, next.isQuiet);
         this.recordSuccess();
         this.reportUnasked();
         if (events !== undefined) {
@@ -312,13 +313,15 @@ class Tail {
   private async nextPage(
     stream: TailedStream,
     pages: AsyncGenerator<readonly TailedEvent[]>,
+    isQuiet: boolean,
   ): Promise<readonly TailedEvent[] | undefined> {
     try {
       const page = await pages.next();
       if (page.done !== true) return page.value;
     } catch (error) {
       if (this.streams.suspendIfEndless(stream, error)) return undefined;
-      if (this.isRetryable(error) || !(await this.streams.forgetDeleted(stream))) throw error;
+      if (this.isRetryable(error) || !(await this.streams.forgetDeleted(stream, isQuiet)))
+        throw error;
     }
     this.streams.resume(stream);
     return undefined;

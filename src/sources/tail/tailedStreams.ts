@@ -126,10 +126,13 @@ export class TailedStreams {
     this.suspended.delete(tailed);
   }
 
-  /** Forgets an idle stream if it was deleted, as is common in test clusters. Returns whether it was. */
-  async forgetDeleted({ stream: { name } }: TailedStream): Promise<boolean> {
+  /**
+   * Forgets an idle stream if it was deleted, as is common in test clusters. Returns whether it was.
+   * @param isQuiet whether it was read only for late events, and so counts as idle
+   */
+  async forgetDeleted({ stream: { name } }: TailedStream, isQuiet: boolean): Promise<boolean> {
     const { source, cluster, signal } = this.scope;
-    if (this.active.includes(name)) return false;
+    if (!isQuiet && this.active.includes(name)) return false;
     this.listed = await listAllStreams(source, cluster, signal);
     return this.listed.every((one) => one.name !== name) && this.streams.delete(name);
   }

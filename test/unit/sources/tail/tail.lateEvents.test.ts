@@ -147,4 +147,22 @@ describe('a tail that looks back for late events', () => {
     const texts = textsOf(await runTail(6 * minuteMs, { whyNotLive: () => undefined }));
     assert.deepEqual(texts, ['late']);
   });
+
+  it('goes on with a session if a stream is deleted before its last hour is read again', async () => {
+    fill(1800);
+    source.add('hsm-b');
+    source.sessions = [
+      (second) => {
+        if (second === 120) source.streamsByName.delete('hsm-a');
+        if (![30, 60, 400].includes(second)) return { sent: [] };
+        const name = second < 120 ? 'hsm-a' : 'hsm-b';
+        const sent = event(clock.nowMs(), `new ${second}`);
+        source.add(name, sent);
+        return { sent: [[name, sent]] };
+      },
+    ];
+    const options = { streams: undefined, whyNotLive: () => undefined };
+    const texts = textsOf(await runTail(7 * minuteMs, options));
+    assert.deepEqual(texts, ['new 30', 'new 60', 'new 400']);
+  });
 });
