@@ -19,7 +19,7 @@ export interface Io extends Disk {
   readonly rates?: RequestRates;
   /**
    * Sets the status line, which lasts until the next output. An empty string clears it. Undefined
-   * if standard error is not a terminal that can erase a line. It does nothing in the first two seconds.
+   * if standard error is not a terminal. It does nothing in the first two seconds, or with TERM=dumb.
    */
   readonly status?: ((line: string) => void) | undefined;
   /** Writes text or UTF-8. The caller may reuse the buffer once this resolves. */

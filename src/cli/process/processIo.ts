@@ -17,9 +17,11 @@ export function processIo(
 ): Io {
   const { stdout, stderr } = streams;
   const begun = Date.now();
+  const canErase = process.env.TERM !== 'dumb';
   let hasStatus = false;
   let isAsking = false;
   const status = (line: string): void => {
+    if (!canErase) return;
     // Do not draw over a prompt, or over a pager that has stopped reading.
     const isTaken = isAsking || stdout.writableNeedDrain;
     if (line === '' ? !hasStatus : isTaken || Date.now() < begun + quietMs) return;
@@ -60,7 +62,7 @@ export function processIo(
     isTerminal: stdout.isTTY,
     isFile: isRegularFile(stdout.fd),
     ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: hasColours(stdout) }),
-    status: stderr.isTTY && process.env.TERM !== 'dumb' ? status : undefined,
+    status: stderr.isTTY ? status : undefined,
     async write(text) {
       if (stdout.isTTY) status('');
       // The callback also comes after an error, which `main.ts` handles.

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
 import { mock } from 'node:test';
 import { WriteStream } from 'node:tty';
+import { isScript } from '../../../../src/cli/options/whereOption';
 import { processIo } from '../../../../src/cli/process/processIo';
 import { all } from '../../sources/pages';
 
@@ -45,22 +46,26 @@ describe('a terminal', () => {
     }
   });
 
-  it('gets neither a status line nor colours if it is dumb', () => {
-    const terminal = Object.create(WriteStream.prototype) as typeof process.stdout;
-    const streams = {
-      stdin: process.stdin,
-      stdout: terminal,
-      stderr: terminal,
-    } as unknown as NodeJS.Process;
-    const abilities = ['xterm', 'dumb'].map((TERM) => {
-      process.env = { TERM };
-      const { status, hasColours } = processIo(streams, { onInterrupt: () => () => undefined });
-      return [status !== undefined, hasColours];
-    });
-    assert.deepEqual(abilities, [
-      [true, true],
-      [false, false],
-    ]);
+  it('gets neither a status line nor colours if it is dumb, but is not taken for a script', () => {
+    const stdout = Object.create(WriteStream.prototype) as typeof process.stdout;
+    mock.timers.enable({ apis: ['Date'] });
+    try {
+      const abilities = ['xterm', 'dumb'].map((TERM) => {
+        process.env = { TERM };
+        const stderr = Object.assign(new PassThrough(), { isTTY: true });
+        const streams = { stdin: process.stdin, stdout, stderr } as unknown as NodeJS.Process;
+        const io = processIo(streams, { onInterrupt: () => () => undefined });
+        mock.timers.tick(2000);
+        io.status?.('Reading');
+        return [stderr.read() !== null, io.hasColours, isScript(io)];
+      });
+      assert.deepEqual(abilities, [
+        [true, true, false],
+        [false, false, false],
+      ]);
+    } finally {
+      mock.timers.reset();
+    }
   });
 
   it('has its colours turned off by NO_COLOR only if that is not empty', () => {
