@@ -22,6 +22,7 @@ import type { SessionLayout } from './tables/sessionLayout';
 import type { UserEntry } from './tables/users';
 import { connectionOfSession } from '../../log/event/sessionHandle';
 import { atOnce, type Steps } from '../../log/collections/slices';
+import type { ExactNumber } from '../../log/text/exactNumber';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
 import { hsmOfRow } from './replay/bootEvents';
@@ -208,8 +209,8 @@ export class ClusterRecord {
   }
 
   /**
-   * For a deletion without a sender, a copy that has one. There is none if the copies disagree, or if it deleted a session
-   * key: another HSM's key can only have had the same handle.
+   * For a deletion without a sender, a copy that has one. There is none if the copies disagree, or if another HSM's
+   * key can only have had the same handle.
    */
   findNamingCopy(deletion: EventRef): EventRef | undefined {
     const copies = this.tables.copies.copiesOfUnnamed(deletion);
@@ -218,7 +219,17 @@ export class ClusterRecord {
     if (facts.command !== 'destroy-key' || key === 0) return undefined;
     const named = copies.filter((copy) => this.nameAt(copy) !== undefined);
     if (new Set(named.map((copy) => this.nameAt(copy))).size !== 1) return undefined;
-    return this.keys.withHandleAt(key, timeUsecs)?.kind === 'session' ? undefined : named[0];
+    return this.isLocalHandle(key, timeUsecs) ? undefined : named[0];
+  }
+
+  /** Whether a handle is that of a session key, or was given out while another HSM's key still had it. */
+  private isLocalHandle(handle: ExactNumber, timeUsecs: number): boolean {
+    const { kind, created, marks } = this.keys.withHandleAt(handle, timeUsecs) ?? {};
+    if (kind === 'session') return true;
+    if (created === undefined) return false;
+    const earlier = this.keys.withHandleAt(handle, created.timeUsecs - 1);
+    if (earlier?.ended?.event !== created.event) return false;
+    return earlier.marks.every(({ hsm }) => hsm !== marks?.[0]?.hsm);
   }
 
   private nameAt(event: EventRef): string | undefined {

@@ -73,6 +73,12 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
     assert.deepEqual(await listDeleters([...script, ...third]), [null]);
   });
 
+  it('has none if each HSM gave that handle to a key of its own', async () => {
+    const creations = ['10 b 2.1 GENERATE_KEY 7', '20 a 1.1 GENERATE_KEY 7'];
+    const { incidents } = await audit([login, ...creations, ...deletions.slice(1)]);
+    assert.match(incidents[0]!.headline, /^Someone .*deleted key 7/);
+  });
+
   it('has none if the first HSM deleted a session key of its own', async () => {
     const own = [login, '0 b 2.1 -', '99 b 2.1 GENERATE_KEY 7', ...deletions.slice(1)];
     assert.deepEqual(await listDeleters(own), [null]);
