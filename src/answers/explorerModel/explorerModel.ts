@@ -246,19 +246,24 @@ export class ExplorerModel {
     return (this.current = this.withLayout({ ...this.current, ...reading }));
   }
 
+  /** Whether Live has ended with rows that were replayed in the order of their arrival. */
+  get needsReplayInOrder(): boolean {
+    const { state, record } = this.facts;
+    return state.isGrowing !== true && record?.isOutOfOrder === true;
+  }
+
   /**
    * Replays the logs to find actors, gaps and actions: about a second per million events. Until it
    * finishes, or if it is cancelled, lines show only what the events print.
    */
   *replay(): Steps<Overview> {
     const { record: before, logs, events } = this.facts;
-    this.currentFacts = { ...this.facts, record: undefined }; // the replay consumes it
     // A verdict words its findings on demand, so its record must not grow.
     const isJudged = this.judgedRows !== undefined && this.judgedRows !== countRows(logs);
-    // Once Live has ended, the rows must be those of a fresh tab.
-    const needsOrder = before?.isOutOfOrder === true && this.facts.state.isGrowing !== true;
-    const continued = before === undefined || isJudged || needsOrder ? undefined : this.set;
+    const continued =
+      before === undefined || isJudged || this.needsReplayInOrder ? undefined : this.set;
     if (continued === undefined) this.judgedRows = undefined;
+    this.currentFacts = { ...this.facts, record: undefined }; // the replay consumes it
     this.set = new LogSet(logs, continued);
     const record = yield* this.set.replay();
     if (record.senderVersion !== before?.senderVersion) this.actions = new EventActions(events);

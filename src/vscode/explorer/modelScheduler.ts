@@ -285,13 +285,7 @@ export class ModelScheduler {
     this.due.replay = false;
     await this.inBackground(this.model.replay());
     this.due.checkRules = true;
-    this.due.replay ||= this.needsReplayInOrder;
-  }
-
-  /** Whether Live has ended with rows that were replayed in the order of their arrival. */
-  private get needsReplayInOrder(): boolean {
-    const { state, record } = this.model.facts;
-    return state.isGrowing !== true && record?.isOutOfOrder === true;
+    this.due.replay ||= this.model.needsReplayInOrder;
   }
 
   private async checkRules(): Promise<void> {
@@ -334,6 +328,6 @@ export class ModelScheduler {
     this.releaseApplied = release;
     this.wantedSearch ??= this.failedSearch;
     model.setState(state);
-    due.replay ||= this.needsReplayInOrder;
+    due.replay ||= model.needsReplayInOrder;
   }
 }
