@@ -6,7 +6,7 @@ import { joinSentences } from '../../../cluster/phrases';
 import { printable } from '../../../log/text/printable';
 import { secondUsecs } from '../../../log/time/units';
 import { whyNoRecord } from '../../questions/audit';
-import { type ExplorerFacts, type ExplorerState, findTimeEnds } from '../explorerFacts';
+import type { ExplorerFacts, ExplorerState } from '../explorerFacts';
 import { searchAction } from '../overview/emptyState';
 import type { LocatedIncident } from '../overview/locatedIncidents';
 import { plainNote, readRestAction, warningNote } from '../pageNotes';
@@ -56,17 +56,16 @@ export function waitingNote({ state }: ExplorerFacts): PageNote {
 /** Says up to when the rules have checked, while they rest in Live. */
 export function delayedCheckNotes(
   { facts: { record } }: Verdict,
-  facts: ExplorerFacts,
+  { logs, events, state, format }: ExplorerFacts,
 ): PageNote[] {
-  const { logs, state, format } = facts;
   if (state.isCheckDelayed !== true) return [];
   // An HSM that lags adds events before the last one that was checked.
   const firstUnchecked = logs
     .map(({ table }, log) => table.timeUsecs(record.logs[log]?.table.length ?? 0))
     .filter(Number.isFinite);
   const checkedUsecs = Math.min(record.lastUsecs, ...firstUnchecked);
-  const [, lastUsecs = checkedUsecs] = findTimeEnds(facts) ?? [];
-  if (!Number.isFinite(checkedUsecs) || lastUsecs - checkedUsecs <= maxLagUsecs) return [];
+  const lagUsecs = events.usecsAt(events.length - 1) - checkedUsecs;
+  if (!Number.isFinite(lagUsecs) || lagUsecs <= maxLagUsecs) return [];
   const text = l10n.t(
     'Checked up to {0}. Newer events are checked within about a minute.',
     format.full(checkedUsecs, 'seconds'),

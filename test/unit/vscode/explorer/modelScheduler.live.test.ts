@@ -7,8 +7,10 @@ import type { Overview } from '../../../../src/answers/explorerModel/viewModel';
 import { StreamIndexes } from '../../../../src/answers/loaders/streamIndexes';
 import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
 import { atOnce } from '../../../../src/log/collections/slices';
+import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import { ModelScheduler } from '../../../../src/vscode/explorer/modelScheduler';
 import { loginOf } from '../../../extension/auditTexts';
+import { clientRecord } from '../../../fixtures/clientLines';
 import { textOf } from '../../../fixtures/exploredCluster';
 
 const startMs = Date.UTC(2026, 2, 2, 8);
@@ -67,7 +69,11 @@ class LiveTab {
       const refusal = 'Response : 163:HSM Error: RET_USER_LOGIN_FAILURE';
       return { timestamp, message: login.replace(/Response.*/, refusal) };
     });
-    this.streams.add(hsm, events);
+    await this.deliver(hsm, events);
+  }
+
+  async deliver(stream: string, events: readonly StoredEvent[]): Promise<void> {
+    this.streams.add(stream, events);
     await this.streams.index();
     this.loaded = { ...this.streams.indexed, progressText: '' };
     await this.update();
@@ -224,6 +230,16 @@ describe('the scheduler of a tab in Live', () => {
     assert.match(tab.findLagNote() ?? '', /07:59:30/);
     await tab.wait(60_000);
     assert.deepEqual([tab.counts, tab.findLagNote()], [[24, 24], undefined]);
+  });
+
+  it('does not call its check behind because a client has logged after the last audit event', async () => {
+    await begin({ rulesMs: 3000 });
+    const timestamp = startMs + 30_000;
+    const message = clientRecord({ time: new Date(timestamp).toISOString() });
+    await tab.deliver('client', [{ timestamp, message }]);
+    await tab.wait(60_000);
+    assert.equal(tab.model.facts.clients.rows.length, 1);
+    assert.deepEqual([tab.counts, tab.findLagNote()], [[21, 21], undefined]);
   });
 
   for (const live of ['on', 'off'] as const) {
