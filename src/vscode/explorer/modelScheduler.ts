@@ -286,6 +286,14 @@ export class ModelScheduler {
     await this.inBackground(this.model.replay());
     this.due.checkRules = true;
     this.due.replay ||= this.model.needsReplayInOrder;
+    if (this.hasOtherListings) this.rules.endRest();
+  }
+
+  /** Whether the lists of keys and users have changed since the last check. */
+  private get hasOtherListings(): boolean {
+    const current = this.model.logSet?.listings ?? [];
+    const judged = this.model.judgedSet?.listings ?? [];
+    return current.length !== judged.length || current.some((one, at) => one !== judged[at]);
   }
 
   private async checkRules(): Promise<void> {

@@ -7,11 +7,13 @@ import type { Overview } from '../../../../src/answers/explorerModel/viewModel';
 import { StreamIndexes } from '../../../../src/answers/loaders/streamIndexes';
 import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
 import { atOnce } from '../../../../src/log/collections/slices';
+import type { NamedListing } from '../../../../src/log/listings/listing';
 import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import { ModelScheduler } from '../../../../src/vscode/explorer/modelScheduler';
 import { loginOf } from '../../../extension/auditTexts';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { textOf } from '../../../fixtures/exploredCluster';
+import { keyList, namedListings, plainKey } from '../../../fixtures/listings';
 
 const startMs = Date.UTC(2026, 2, 2, 8);
 
@@ -76,6 +78,11 @@ class LiveTab {
     this.streams.add(stream, events);
     await this.streams.index();
     this.loaded = { ...this.streams.indexed, progressText: '' };
+    await this.update();
+  }
+
+  async setListings(listings: readonly NamedListing[]): Promise<void> {
+    this.loaded = { ...this.loaded, logs: this.loaded.logs.map((log) => ({ ...log, listings })) };
     await this.update();
   }
 
@@ -215,6 +222,19 @@ describe('the scheduler of a tab in Live', () => {
     assert.deepEqual(tab.counts, [22, 22]);
     await tab.refuse(1, 500);
     assert.deepEqual(tab.counts, [23, 23]);
+  });
+
+  it('checks at once when a key list is added, replaced or removed, and rests while it stays', async () => {
+    await begin({ rulesMs: 3000 });
+    const listKey = (label: string) =>
+      namedListings({ 'keys.json': keyList([plainKey(7, label)]) });
+    for (const listings of [listKey('old'), listKey('new'), []]) {
+      await tab.setListings(listings);
+      assert.deepEqual(tab.model.judgedSet?.listings, listings);
+      const { verdict } = tab.model.facts;
+      await tab.setListings(listings);
+      assert.ok(tab.model.facts.verdict === verdict, 'the same verdict');
+    }
   });
 
   it('says up to when it has checked while it is over ten seconds behind the rows', async () => {
