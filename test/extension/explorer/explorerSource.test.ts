@@ -12,6 +12,7 @@ import { ConnectionRetries } from '../../../src/vscode/platform/connectionRetrie
 import { projectRoot } from '../../host/projectPaths';
 
 type Values = Record<string, unknown>;
+type Stored = Record<'workspaceState' | 'globalState', Values>;
 
 function memento(values: Values): vscode.Memento {
   return {
@@ -21,30 +22,35 @@ function memento(values: Values): vscode.Memento {
   };
 }
 
-describe('a cluster’s tab that version 0.9.0 stored', () => {
-  const tab = { uri: 'cloudhsm:/Mock/cluster-abcdefghijk', column: 1 };
-  const settings = { name: 'Mock', region: 'us-east-1', endpoint: 'http://127.0.0.1:41277' };
-  let stored: Record<'workspaceState' | 'globalState', Values>;
-  beforeEach(async () => {
-    const file = path.join(projectRoot, 'test/fixtures/released/explorerTab-0.9.0.json');
-    stored = JSON.parse(await readFile(file, 'utf8')) as typeof stored;
-  });
+const tab = { uri: 'cloudhsm:/Mock/cluster-abcdefghijk', column: 1 };
 
-  /** Opens the cluster as a new window does, with a source that sends no request. */
-  function open(connection: typeof settings) {
-    const never = new vscode.EventEmitter().event;
-    const facts = () => Promise.resolve({ nameTag: 'production', hsms: [] });
-    const source = { identify: () => ({ id: 'a' }), health: () => Promise.resolve({ facts }) };
-    const host = {
-      connections: { byName: () => connection, source: () => source, onDidChange: never },
-      listings: { of: () => [], onDidChange: never },
-      retries: new ConnectionRetries(),
-      globalState: memento(stored.globalState),
-      logError: assert.ifError,
-    };
-    const address = parseExplorerUri(vscode.Uri.parse(tab.uri))!;
-    return openExplorerSource(address, host as unknown as ExplorerSourceHost);
-  }
+async function readStored(fixture: string): Promise<Stored> {
+  const file = path.join(projectRoot, 'test/fixtures/released', fixture);
+  return JSON.parse(await readFile(file, 'utf8')) as Stored;
+}
+
+/** Opens the cluster as a new window does, with a source that sends no request. */
+function open(stored: Stored, connection: Values) {
+  const never = new vscode.EventEmitter().event;
+  const facts = () => Promise.resolve({ nameTag: 'production', hsms: [] });
+  const source = { identify: () => ({ id: 'a' }), health: () => Promise.resolve({ facts }) };
+  const host = {
+    connections: { byName: () => connection, source: () => source, onDidChange: never },
+    listings: { of: () => [], onDidChange: never },
+    retries: new ConnectionRetries(),
+    globalState: memento(stored.globalState),
+    logError: assert.ifError,
+  };
+  const address = parseExplorerUri(vscode.Uri.parse(tab.uri))!;
+  return openExplorerSource(address, host as unknown as ExplorerSourceHost);
+}
+
+describe('a cluster’s tab that version 0.9.0 stored', () => {
+  const settings = { name: 'Mock', region: 'us-east-1', endpoint: 'http://127.0.0.1:41277' };
+  let stored: Stored;
+  beforeEach(async () => {
+    stored = await readStored('explorerTab-0.9.0.json');
+  });
 
   it('has its whole state', () => {
     const states = new TabStates(memento(stored.workspaceState), () => [tab], assert.ifError);
@@ -53,26 +59,52 @@ describe('a cluster’s tab that version 0.9.0 stored', () => {
   });
 
   it('keeps its streams, and gains a name that only the same settings see after a reload', async () => {
-    const first = await open(settings);
+    const first = await open(stored, settings);
     assert.equal(first.identify?.()?.nameTag, undefined);
     await first.listHsms?.(new AbortController().signal);
     assert.deepEqual(Object.values(stored.globalState)[0], {
       streams: ['hsm-aaaaaaaaaaa'],
       nameTag: 'production',
     });
-    const later = [await open(settings), await open({ ...settings, region: 'eu-west-1' })];
+    const later = [
+      await open(stored, settings),
+      await open(stored, { ...settings, region: 'eu-west-1' }),
+    ];
     const names = later.map((source) => source.identify?.()?.nameTag);
     for (const source of [first, ...later]) source.dispose();
     assert.deepEqual(names, ['production', undefined]);
   });
 
   it('keeps that name for a hidden tab when another tab of the cluster closes', async () => {
-    const closed = await open(settings);
+    const closed = await open(stored, settings);
     await closed.listHsms?.(new AbortController().signal);
     closed.dispose();
-    const hidden = await open(settings);
+    const hidden = await open(stored, settings);
     const name = hidden.identify?.()?.nameTag;
     hidden.dispose();
     assert.equal(name, 'production');
+  });
+});
+
+describe('a cluster’s tab that version 0.10.0 stored', () => {
+  it('has its whole state', async () => {
+    const { workspaceState } = await readStored('tabs-0.10.0.json');
+    assert.deepEqual(new TabStates(memento(workspaceState), () => [tab], assert.ifError).get(tab), {
+      search: 'deleted',
+      selected: '1798827025461000 3 50348036',
+      order: 'newest',
+      isLive: true,
+      isPaused: true,
+      isDetailsClosed: false,
+      view: 'users',
+    });
+  });
+
+  it('has its name before any request is sent', async () => {
+    const settings = { name: 'Mock', region: 'us-east-1', endpoint: 'http://127.0.0.1:37353' };
+    const source = await open(await readStored('tabs-0.10.0.json'), settings);
+    const name = source.identify?.()?.nameTag;
+    source.dispose();
+    assert.equal(name, 'payments');
   });
 });

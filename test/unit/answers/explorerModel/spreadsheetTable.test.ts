@@ -143,9 +143,11 @@ describe('a table for a spreadsheet beside its logs @slow', () => {
     assert.match((await runOnDisk(['audit', folder])).stderr, /skipped: it is a table/);
   }
 
-  it('is skipped as 0.9.0 wrote it', async () => {
-    await assertSkipped(await readFile('test/fixtures/released/table-0.9.0.csv'));
-  });
+  for (const version of ['0.9.0', '0.10.0']) {
+    it(`is skipped as ${version} wrote it`, async () => {
+      await assertSkipped(await readFile(`test/fixtures/released/table-${version}.csv`));
+    });
+  }
 
   it('is skipped without its last column', async () => {
     const table = spreadsheetHeader + tables.events().join('');
