@@ -296,6 +296,11 @@ export class ClusterRecord {
     );
   }
 
+  /** Whether its logs have an event. The explorer shows new events before it has replayed them. */
+  hasEvent(log: number, row: number): boolean {
+    return row < (this.logs[log]?.table.length ?? 0);
+  }
+
   tableOf(event: EventRef): EventTable {
     return this.logAt(logOf(event)).table;
   }

@@ -50,7 +50,7 @@ import { formatHex } from '../../../log/text/exactNumber';
 /** The details of the selected event: what it means, what to do, and how its sender is known. */
 export function buildEventDetails(
   context: TableContext,
-  { record, verdict, state }: Pick<ExplorerFacts, 'record' | 'verdict' | 'state'>,
+  { record: replayed, verdict, state }: Pick<ExplorerFacts, 'record' | 'verdict' | 'state'>,
   index: number,
 ): EventDetails | undefined {
   const { logs, folds, format, locked, incidentMarks } = context;
@@ -59,6 +59,7 @@ export function buildEventDetails(
   const { log: logIndex, row } = folds.events.eventAt(position);
   const log = logs[logIndex]?.log;
   if (kind === undefined || log === undefined) return undefined;
+  const record = replayed?.hasEvent(logIndex, row) ? replayed : undefined;
   const event = log.eventAlone(row);
   const time = folds.events.usecsAt(position);
   const cause = verdict === undefined ? [] : explainOldPassword(kind, time, verdict);

@@ -248,7 +248,8 @@ export class ExplorerTable {
         logs.map(({ log }) => log),
         order,
         {
-          by: (log, row) => record?.senderAt(log, row).name,
+          by: (log, row) =>
+            record?.hasEvent(log, row) ? record.senderAt(log, row).name : undefined,
           lineOf: (entry) => (entry < 0 ? undefined : this.lineOfEvent(toIndex(entry))),
         },
       ),

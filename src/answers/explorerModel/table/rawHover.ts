@@ -19,7 +19,7 @@ import { mayHaveUnreadLogin } from '../unreadLogins';
  * @param language a BCP 47 tag
  */
 export function describeRawField(
-  { logs, events, record, names, format, state }: ExplorerFacts,
+  { logs, events, record: replayed, names, format, state }: ExplorerFacts,
   eventId: string,
   fieldNumber: number,
   language: string,
@@ -41,6 +41,9 @@ export function describeRawField(
       event: eventIdOfRow(table, other),
     };
   };
+  // A key's history reaches into the other logs too.
+  const isReplayed = replayed?.logs.length === logs.length && replayed.hasEvent(logNumber, row);
+  const record = isReplayed ? replayed : undefined;
   const cluster = record && !spanSeveralClusters(logs) ? { record, logs } : undefined;
   const formatTime = (usecs: number): string => format.full(usecs, 'minutes');
   const unread = new UnreadTimes(state.unread);

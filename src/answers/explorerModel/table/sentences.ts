@@ -125,7 +125,8 @@ export function describeEventAt(
       : fillSubject(l10n.t('Synchronised key {0}'), subject);
   const wrapping = findWrappingKey(table, row);
   const ids = table.detail(row, 'userIds');
-  if (record && isDone && /\w/.test(ids ?? '') && verbOf(kind.facts.opcode ?? '') === 'share')
+  const isSharing = isDone && /\w/.test(ids ?? '') && verbOf(kind.facts.opcode ?? '') === 'share';
+  if (isSharing && record?.hasEvent(log, row))
     return describeSharing(readSharing(record, toEventRef(log, row)), subject);
   if (ids !== undefined)
     return [...parts, ...asDetail([{ text: l10n.t('user IDs {0}', printable(ids, 64)) }])];
