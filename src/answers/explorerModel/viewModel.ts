@@ -65,6 +65,8 @@ export interface PageNote {
   readonly mayBeCut?: boolean;
   /** Whether a small window keeps it, as it does a warning. */
   readonly isAlwaysShown?: boolean;
+  /** Whether it comes and goes so often that a screen reader should not announce it. */
+  readonly isTransient?: boolean;
   /** Whether the Findings view says this itself, in place of the coverage line. */
   readonly isOnFindings?: boolean;
   /** For the tooltip. */

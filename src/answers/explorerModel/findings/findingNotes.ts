@@ -70,7 +70,7 @@ export function delayedCheckNotes(
     'Checked up to {0}. Newer events are checked within about a minute.',
     format.full(checkedUsecs, 'seconds'),
   );
-  return [plainNote(text)];
+  return [{ ...plainNote(text), isTransient: true }];
 }
 
 /** @param fault why the rules file could not be used */

@@ -276,7 +276,7 @@ class FindingsView implements PageView<ToFindings> {
   private announce({ strings, findings: { notes, verdict, failures } }: ToFindings): void {
     const count =
       verdict && (verdict.allClear?.title ?? `${strings.incidents}: ${verdict.incidents.total}`);
-    const sentences = notes.map((note) => toPlainText(note.content));
+    const sentences = notes.flatMap((note) => (note.isTransient ? [] : toPlainText(note.content)));
     const counts = [count ?? [], failures.items.length === 0 ? [] : failures.total].flat();
     const text = [...counts.map((one) => `${one}.`), ...sentences].join(' ');
     if (text !== this.announced) this.host.announce(text);

@@ -110,6 +110,7 @@ class LiveTab {
 
   findLagNote(): string | undefined {
     return this.findings.notes
+      .filter(({ isTransient }) => isTransient === true)
       .map(({ content }) => textOf(content))
       .find((text) => text.startsWith('Checked'));
   }
