@@ -141,7 +141,7 @@ async function runWeek(): Promise<void> {
     'A week of Live',
     [
       `Three HSMs log an event every two seconds each: ${countWords(sent)} events in ${countWords(tab.batches)} batches.`,
-      `The processor time is that of the last ${timeWords(measuredMs)}, the costliest of the last day.`,
+      `The processor time is that of the last ${timeWords(measuredMs)}.`,
     ],
     [
       {

@@ -78,7 +78,7 @@ describe('a tail that looks back for late events', () => {
     });
   }
 
-  it('finds an event that is under a minute late within 20 s, whenever it arrives', async () => {
+  it('finds an event that is under a minute late within 20 s', async () => {
     fill(1800);
     for (let at = 1000; at < 150_000; at += 1000)
       addAfter(at, () => event(clock.nowMs(), `new ${at}`));
