@@ -47,6 +47,13 @@ describe('the explorer, while new events wait for their replay', () => {
         assert.match(senders().at(-1)!, /^eve, inferred/);
       });
 
+      it('knows whose next event to go to only after the replay', () => {
+        const findUser = () => model.events(undefined).events.subject({ log: 1, row: 2 }, 'user');
+        assert.equal(findUser(), undefined);
+        atOnce(model.replay());
+        assert.deepEqual(findUser(), { kind: 'user', name: 'eve' });
+      });
+
       it('has a hover for every field', () => {
         for (const { id, raw } of listDetails(model))
           for (const field of raw.flat().flatMap((part) => part.field ?? []))
