@@ -19,7 +19,7 @@ export async function activateExtension(): Promise<vscode.Extension<unknown>> {
 /** Activates the extension and waits for the language features, which the first audit log loads. */
 export async function waitForLanguageFeatures(): Promise<void> {
   await activateExtension();
-  const { uri } = await vscode.workspace.openTextDocument({
+  const { uri } = await createUntitled({
     language: 'cloudhsm-audit',
     content: 'Time: 03/12/26 03:12:07.140812, usecs:1773285127140812\n',
   });
@@ -31,6 +31,26 @@ export async function waitForLanguageFeatures(): Promise<void> {
     );
     return hovers.length > 0;
   });
+}
+
+/**
+ * Creates an untitled document, without a tab. VS Code reuses the name of one that has just closed. Until it
+ * has deleted that one's backup, it gives the new document the backup's text instead of `content`.
+ */
+export async function createUntitled(options: {
+  readonly content: string;
+  readonly language?: string;
+}): Promise<vscode.TextDocument> {
+  const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, '\n');
+  let document!: vscode.TextDocument;
+  await until('an untitled document has the given text', async () => {
+    document = await vscode.workspace.openTextDocument(options);
+    if (withLineFeeds(document.getText()) === withLineFeeds(options.content)) return true;
+    await vscode.window.showTextDocument(document);
+    await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+    return false;
+  });
+  return document;
 }
 
 /** Writes a file into the workspace folder, which is deleted when the run ends. */

@@ -9,6 +9,7 @@ import {
   waitForLanguageFeatures,
   activeEditor,
   closeEditors,
+  createUntitled,
   writeWorkspaceFile,
   forgetLargeLogs,
 } from '../openDocuments';
@@ -134,7 +135,7 @@ describe('bad input', () => {
 
   it('can be hovered without an error wherever a log is truncated', async () => {
     const log = auditLog(auditText(), loginOf('a.b-c@d'));
-    const document = await vscode.workspace.openTextDocument({
+    const document = await createUntitled({
       language: 'cloudhsm-audit',
       content: log,
     });

@@ -7,6 +7,7 @@ import { auditLog, auditText } from '../auditTexts';
 import {
   activateExtension,
   closeEditors,
+  createUntitled,
   decodedUri,
   waitForLanguageFeatures,
   writeWorkspaceFile,
@@ -33,7 +34,7 @@ async function assertLanguageStays(document: vscode.TextDocument, language: stri
 }
 
 async function openUntitled(): Promise<vscode.TextDocument> {
-  const document = await vscode.workspace.openTextDocument();
+  const document = await createUntitled({ content: '' });
   await vscode.window.showTextDocument(document);
   return document;
 }

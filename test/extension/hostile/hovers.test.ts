@@ -6,6 +6,7 @@ import { hoverOn, liveMarkup, type ShownHover } from '../hovers/hovers';
 import {
   activeEditor,
   closeEditors,
+  createUntitled,
   writeWorkspaceFile,
   waitForLanguageFeatures,
   writeAndOpen,
@@ -45,7 +46,7 @@ describe('hostile text in a log', () => {
       loginOf(name),
       auditText({ sequence: 1, opcode: { name: 'CN_WRAP_KEY', code: 0x1a } }),
     );
-    const document = await vscode.workspace.openTextDocument({
+    const document = await createUntitled({
       content,
       language: 'cloudhsm-audit',
     });

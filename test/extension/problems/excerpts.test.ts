@@ -6,6 +6,7 @@ import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditLog, auditText, someTimeUsecs } from '../auditTexts';
 import {
   closeEditors,
+  createUntitled,
   isOpen,
   waitForLanguageFeatures,
   writeAndOpen,
@@ -31,7 +32,7 @@ function refusedLogins(count: number, hsmCount = 1): string {
 }
 
 async function openUntitled(content: string): Promise<vscode.TextDocument> {
-  const document = await vscode.workspace.openTextDocument({ content });
+  const document = await createUntitled({ content });
   await vscode.window.showTextDocument(document);
   return document;
 }

@@ -16,6 +16,7 @@ import {
   waitForLanguageFeatures,
   writeAndOpen,
   until,
+  createUntitled,
 } from '../openDocuments';
 import { sampleConnection as connection, useSampleEndpoint } from '../sampleEndpoint';
 import type { StoredStream } from '../storedStreams';
@@ -46,7 +47,7 @@ describe('a query with Logs Insights', () => {
       ...overrides,
     });
   const show = async (content: string): Promise<vscode.TextDocument> => {
-    const document = await vscode.workspace.openTextDocument({
+    const document = await createUntitled({
       language: insightsLanguage,
       content,
     });
@@ -245,7 +246,7 @@ describe('a query that is still running when the window closes', () => {
   it('is stopped at the service before the extension finishes deactivating', async () => {
     const { endpoint, streams } = sample();
     const { extensionPath } = await activateExtension();
-    const document = await vscode.workspace.openTextDocument({
+    const document = await createUntitled({
       language: insightsLanguage,
       content: formatQueryDocument({
         connection,

@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { colourLegend } from '../../../src/vscode/editor/colours/viewportColours';
 import { ResultColours } from '../../../src/vscode/queries/resultProviders';
+import { createUntitled } from '../openDocuments';
 
 const lines = [
   'userName  failures  lastResponse',
@@ -14,7 +15,7 @@ const lines = [
 
 describe('the colours of a query result', () => {
   it('mark only the failures in the response column', async () => {
-    const document = await vscode.workspace.openTextDocument({ content: lines.join('\n') });
+    const document = await createUntitled({ content: lines.join('\n') });
     const whole = new vscode.Range(0, 0, document.lineCount, 0);
     const { data } = new ResultColours().provideDocumentRangeSemanticTokens(document, whole);
     const marked: string[] = [];
