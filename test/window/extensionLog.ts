@@ -36,6 +36,13 @@ export class ExtensionLog {
     return this.read('remoteexthost.log');
   }
 
+  /** The entries of those logs, except errors of built-in extensions. The one for JSON may throw as its window closes. */
+  async readOwnHostEntries(): Promise<readonly string[]> {
+    const builtInFrame = /^\s+at .*\/lib\/vscode\/extensions\//m;
+    const entries = (await this.readHostLogs()).flatMap(splitEntries);
+    return entries.filter((entry) => !builtInFrame.test(entry));
+  }
+
   private async read(file: string): Promise<readonly string[]> {
     const names = await readdir(this.folder, { recursive: true });
     return Promise.all(
@@ -48,7 +55,11 @@ export class ExtensionLog {
   /** Each with its time and stack. */
   private async errors(): Promise<readonly string[]> {
     return (await this.read('CloudHSM.log'))
-      .flatMap((text) => text.split(/^(?=[\d-]+ [\d:.]+ \[\w+\] )/m))
+      .flatMap(splitEntries)
       .filter((entry) => /^\S+ \S+ \[error\] /.test(entry) && !this.earlier.has(entry));
   }
+}
+
+function splitEntries(log: string): readonly string[] {
+  return log.split(/^(?=[\d-]+ [\d:.]+ \[\w+\] )/m);
 }

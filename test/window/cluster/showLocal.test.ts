@@ -161,7 +161,8 @@ describe('saving to the computer of a browser with Show Local', () => {
     await window().notification('20 events are in last.csv');
     await window().reload();
     await until('the old host has ended', async () => (await endedHosts()).length > before.length);
-    assert.doesNotMatch((await endedHosts()).join(''), /Channel has been closed/);
+    for (const entry of await window().log.readOwnHostEntries())
+      assert.doesNotMatch(entry, /Channel has been closed/);
     await window().log.assertNoErrors();
   });
 
