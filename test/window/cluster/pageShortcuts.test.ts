@@ -74,6 +74,18 @@ describe('VS Code’s shortcuts in the pages @mac', () => {
     assert.equal(await selected.textContent(), first);
   });
 
+  it('goes to the last and the first user with Ctrl+End and Ctrl+Home, as in Events', async () => {
+    await showView('Users');
+    const grid = explorer.page.locator('.inventory:visible .grid');
+    const entries = grid.locator('.rows .entry');
+    const selected = grid.locator('[aria-selected="true"]');
+    await explorer.entry('admin').waitFor();
+    await grid.press(`${modifier}+End`);
+    await entries.last().and(selected).waitFor();
+    await grid.press(`${modifier}+Home`);
+    await entries.first().and(selected).waitFor();
+  });
+
   it('selects the rows and not the page, and undoes typing in the search box', async () => {
     await showView('Events');
     const grid = explorer.page.getByRole('treegrid');

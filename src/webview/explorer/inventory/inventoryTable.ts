@@ -212,6 +212,8 @@ export class InventoryTable {
       PageUp: -scroller.pageLines,
       Home: -lines,
       End: lines,
+      'Ctrl+Home': -lines,
+      'Ctrl+End': lines,
     };
     const step = steps[key];
     if (key === 'Enter') this.open();
