@@ -28,6 +28,8 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
   private isUpdateQueued = false;
   /** What the count on the view's tab was last computed for. */
   private counted: { readonly verdict: Verdict | undefined; readonly search: string } | undefined;
+  /** Whether the table was dropped while the view was hidden, and has not been built again. */
+  private isReleased = false;
 
   constructor(
     private readonly kind: InventoryKind,
@@ -63,10 +65,16 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
 
   private *catchUp(): Steps<void> {
     const { inventory } = this;
-    const { isVisible, host, document } = this.context;
+    const { model, isVisible, host, document } = this.context;
     this.isUpdateQueued = false;
+    // In Live, each check has a record of its own, which an outdated table would keep in memory.
+    if (model.facts.state.isGrowing === true && !isVisible() && !inventory.isBuilt) {
+      inventory.release();
+      this.isReleased = true;
+    }
     if ((isVisible() || inventory.countsRows) && !inventory.isBuilt) {
       yield* inventory.build(host.listings.of(document.uri));
+      this.isReleased = false;
       if (isVisible()) this.show();
     }
     const counts = yield* inventory.count();
@@ -90,8 +98,10 @@ export class InventoryTab implements TabView<FromInventory, InventoryState> {
 
   private show(): void {
     const { inventory, sorting, context } = this;
-    const view = inventory.buildView(sorting);
     const order = JSON.stringify([context.model.selection.search.text, sorting]);
+    // The page still has its rows, and would lose its place in an empty table.
+    if (this.isReleased && order === this.displayed?.order) return;
+    const view = inventory.buildView(sorting);
     context.post({
       type: 'inventory',
       strings: inventoryStrings(),

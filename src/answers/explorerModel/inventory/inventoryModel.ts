@@ -71,6 +71,10 @@ class Cached<Value> {
       this.known = { from, value: yield* compute() };
     return this.known.value;
   }
+
+  clear(): void {
+    this.known = undefined;
+  }
 }
 
 interface BuiltInventory extends ListingNotes {
@@ -231,6 +235,15 @@ export class InventoryModel {
       yield* this.eventFilter.get([selection.found], () =>
         createEventTest(facts, selection.found, kind),
       );
+    else this.eventFilter.clear();
+  }
+
+  /** Forgets what `build` made, and so the records that it was made from. */
+  release(): void {
+    for (const cached of [this.activity, this.built, this.eventFilter]) cached.clear();
+    this.sorted = undefined;
+    this.visible = [];
+    this.columns = [];
   }
 
   /** Searches and sorts what was last built. */
