@@ -28,10 +28,10 @@ describe('the Users view in Live', () => {
     tab.update();
   }
 
-  async function waitUntilFreed(verdict: WeakRef<object>): Promise<void> {
-    await until('the earlier verdict is freed', () => {
+  async function waitUntilFreed(earlier: WeakRef<object>): Promise<void> {
+    await until('its memory is freed', () => {
       usedMemory(); // collects the garbage
-      return verdict.deref() === undefined;
+      return earlier.deref() === undefined;
     });
   }
 
@@ -60,12 +60,12 @@ describe('the Users view in Live', () => {
     await waitUntilFreed(verdict);
   });
 
-  it('keeps none for a search that was cleared', async () => {
-    const verdict = new WeakRef(model.facts.verdict!);
-    search('failed');
+  it('keeps no earlier logs for a search that was cleared', async () => {
+    const logs = new WeakRef(model.facts.logs);
+    search('is:failed');
     search('');
     growTo(3);
-    await waitUntilFreed(verdict);
+    await waitUntilFreed(logs);
   });
 
   it('comes back with the new users, and no empty table before them', () => {
