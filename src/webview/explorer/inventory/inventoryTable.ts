@@ -93,7 +93,8 @@ export class InventoryTable {
     this.active = selected ?? (isKept ? this.active : undefined);
     this.layOut(hasChangedParts(before, inventory, 'columns', 'sorting'));
     if (!isSame) this.scroller.moveTo(0);
-    if (before === undefined && selected !== undefined) this.scroller.reveal(selected);
+    const isFirstTable = before === undefined || before.count === '';
+    if (isFirstTable && selected !== undefined) this.scroller.reveal(selected);
   }
 
   add(version: number, first: number, lines: readonly InventoryLine[]): void {
