@@ -113,10 +113,12 @@ describe('a connection to CloudWatch Logs in the window', () => {
     // Scrolled to the top, with the cursor still where the stream was opened.
     await view.keyboard.press(shortcuts.goToEnd);
     await firstNumber().waitFor({ state: 'hidden' });
-    for (let pages = 0; pages < 100 && !(await firstNumber().isVisible()); pages++) {
+    await until('the first line is on screen', async () => {
       await view.keyboard.press(shortcuts.scrollPageUp);
-    }
-    await firstNumber().waitFor();
+      return isFirstLineWhole();
+    });
+    // The lenses above it may still be hidden.
+    await view.keyboard.press(shortcuts.scrollPageUp);
     await openOlderEvents();
     await takePicture(window(), 'older-events');
     const shown = await window().lineTexts();
@@ -244,6 +246,14 @@ describe('a connection to CloudWatch Logs in the window', () => {
     return window()
       .page.locator('.editor-group-container.active .line-numbers')
       .filter({ hasText: /^1$/ });
+  }
+
+  /** Whether all of the first line is on screen. `isVisible` is true for a partly hidden line too. */
+  async function isFirstLineWhole(): Promise<boolean> {
+    if (!(await firstNumber().isVisible())) return false;
+    const editor = window().page.locator('.editor-group-container.active .monaco-editor').first();
+    const [line, frame] = await Promise.all([firstNumber().boundingBox(), editor.boundingBox()]);
+    return line !== null && frame !== null && line.y >= frame.y;
   }
 
   /** Scrolls to a tree row with the mouse wheel. */
