@@ -72,12 +72,17 @@ export class OlderPages implements vscode.Disposable {
     const now = readHead(document);
     this.heads.set(document, now);
     if (now.startsWith(before)) return;
-    const offset = document.getText().indexOf(before);
+    const text = document.getText();
+    const tabs = this.hidden.get(document) ?? [];
+    const [firstLine = ''] = before.split('\n', 1);
+    // If the old first line is gone, a reload has dropped the older pages, so hidden tabs must not move.
+    if (!text.includes(firstLine)) for (const tab of tabs) tab.missed = 0;
+    const offset = text.indexOf(before);
     if (offset < 0) return;
     const added = document.positionAt(offset).line;
     for (const editor of this.visible)
       if (editor.document === document) moveDown(editor, this.takeMissed(editor) + added);
-    for (const tab of this.hidden.get(document) ?? []) tab.missed += added;
+    for (const tab of tabs) tab.missed += added;
   }
 
   private followEditors(editors: readonly vscode.TextEditor[]): void {

@@ -132,9 +132,8 @@ describe('pages of older events in a raw stream', () => {
   });
 
   /** Hides a stream's tab while its only older page arrives. */
-  async function missPage() {
+  async function missPage(events = stored.slice(0, 600)) {
     const stream = newStream();
-    const events = stored.slice(0, 600);
     endpoint.store.seed(logGroup, stream, events);
     const uri = streamUri({ connection, logGroup, stream });
     const document = await vscode.workspace.openTextDocument(uri);
@@ -145,7 +144,7 @@ describe('pages of older events in a raw stream', () => {
     await vscode.commands.executeCommand('cloudhsm.openOlderEvents', uri);
     const whole = joinMessages(events);
     await until('the older page is here', () => document.getText() === whole);
-    return { document, before };
+    return { stream, document, before };
   }
 
   it('keep the place in a tab that is hidden meanwhile, and move it only once', async () => {
@@ -156,6 +155,32 @@ describe('pages of older events in a raw stream', () => {
     const again = await vscode.window.showTextDocument(document);
     await waitForMoves();
     assert.deepEqual(describePlace(again), before);
+  });
+
+  it('still move a hidden tab after a gap in them is filled', async () => {
+    const late = stored[10]!;
+    const { stream, document, before } = await missPage(
+      stored.slice(0, 600).filter((event) => event !== late),
+    );
+    const { lineCount } = document;
+    endpoint.store.seed(logGroup, stream, [late]);
+    const gap = { from: late.timestamp - 1, to: late.timestamp + 1 };
+    await vscode.commands.executeCommand('cloudhsm.fetchGap', document.uri, gap);
+    await until('the gap is filled', () => document.lineCount > lineCount);
+    const editor = await vscode.window.showTextDocument(document);
+    await waitForMoves();
+    const drift = Math.abs(describePlace(editor).top[0]! - before.top[0]!);
+    assert.ok(drift <= document.lineCount - lineCount, `it is ${drift} lines from its place`);
+  });
+
+  it('do not move a hidden tab once a reload has dropped them', async () => {
+    const { document, before } = await missPage();
+    const { lineCount } = document;
+    await vscode.commands.executeCommand('cloudhsm.reloadStream', document.uri);
+    await until('the older page is gone', () => document.lineCount < lineCount);
+    const editor = await vscode.window.showTextDocument(document);
+    await waitForMoves();
+    assert.deepEqual(describePlace(editor), before);
   });
 
   it('do not move a hidden tab that is opened at a line', async () => {
