@@ -1,6 +1,9 @@
 // @ts-check
 'use strict';
 
+const { readFileSync } = require('node:fs');
+const path = require('node:path');
+
 /**
  * @typedef {object} BundledPackage
  * @property {string} name
@@ -14,6 +17,35 @@ name; where packages have the same licence text, it follows all of them.
 `;
 const rule = '-'.repeat(80);
 
+/**
+ * The packages whose code a bundled package has copied into its own files, where webpack cannot see them. Each is also a
+ * development dependency, for the text of its licence. A test compares this table with what is bundled.
+ * @type {Readonly<Record<string, Readonly<Record<string, string>>>>}
+ */
+const inlinedVersions = {
+  '@modelcontextprotocol/server': {
+    ajv: '8.18.0',
+    'ajv-formats': '3.0.1',
+    'content-type': '1.0.5',
+    'fast-deep-equal': '3.1.3',
+    'fast-uri': '3.1.9',
+    'json-schema-traverse': '1.0.0',
+  },
+};
+
+/**
+ * @param {BundledPackage} host
+ * @returns {BundledPackage[]}
+ */
+function listInlined(host) {
+  return Object.entries(inlinedVersions[host.name] ?? {}).map(([name, version]) => {
+    const read = (/** @type {string} */ file) =>
+      readFileSync(path.join(__dirname, '../node_modules', name, file), 'utf8');
+    const { license } = JSON.parse(read('package.json'));
+    return { name, version, license, licenseText: read('LICENSE') };
+  });
+}
+
 /** The licences of everything that the bundles hold, each text once. */
 class ThirdPartyNotices {
   /** @type {Map<string, BundledPackage>} */
@@ -26,7 +58,8 @@ class ThirdPartyNotices {
    * @returns {string} the notices of all packages up to now
    */
   with(packages) {
-    for (const one of packages) this.#packages.set(`${one.name} ${one.version}`, one);
+    for (const one of [...packages, ...packages.flatMap(listInlined)])
+      this.#packages.set(`${one.name} ${one.version}`, one);
     /** @type {Map<string, string[]>} */
     const byText = new Map();
     for (const [name, { license, licenseText }] of [...this.#packages].sort()) {

@@ -22,6 +22,7 @@ import { skip } from '../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../host/temporaryFolder';
 import { vscodeVersionNamed } from '../host/vscodeVersions';
 import { needsShell, quoteForShell } from '../host/windowsShell';
+import { findInlinedPackages, listNoticedPackages } from './bundledPackages';
 
 const events = auditLogText(5, 1);
 const keyList = path.join(projectRoot, 'sample/cluster-sampledemo2/key-list-2026-04-17.json.gz');
@@ -101,12 +102,20 @@ describe('cloudhsm-logs, installed outside of the checkout', () => {
     );
   });
 
-  it('bundles no package that the lock file marks as a development dependency', () => {
-    const notices = readFileSync(path.join(projectRoot, 'dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
-    const bundled = Array.from(
-      notices.matchAll(/^(\S+) (\d+\.\d+\.\d+) \(/gm),
-      ([, name, version]) => `${name}@${version}`,
+  it('lists the packages that a bundled package has inlined', () => {
+    const listed = listNoticedPackages();
+    const inlined = findInlinedPackages();
+    assert.ok(inlined.some((one) => one.startsWith('ajv@')));
+    assert.deepEqual(
+      inlined.filter((one) => !listed.some((other) => `${other}@`.startsWith(`${one}@`))),
+      [],
+      'Add them to inlinedVersions in scripts/thirdPartyNotices.cjs',
     );
+  });
+
+  it('bundles no package that the lock file marks as a development dependency', () => {
+    const inlined = findInlinedPackages();
+    const bundled = listNoticedPackages().filter((one) => !inlined.includes(one));
     const lock = readFileSync(path.join(projectRoot, 'package-lock.json'), 'utf8');
     const { packages } = JSON.parse(lock) as {
       packages: Record<string, { version: string; dev?: true }>;
