@@ -23,7 +23,7 @@ const roomy = '--max-semi-space-size=64';
 const oldest = '1.100';
 const newest = '1.139';
 /** Window tests that also run in the oldest VS Code. Running all twice would take too long. */
-const basics = ['log/auditLog', 'log/otherProjects', 'cluster/sampleCluster'];
+const basics = ['log/auditLog', 'log/otherProjects', 'cluster/sampleCluster', 'cluster/proxy'];
 
 /** Extension tests whose calls of the API are made by others too. The newest VS Code is enough. */
 const newestOnly = [

@@ -1,6 +1,16 @@
 import { once } from 'node:events';
 import { createServer, request as send, type IncomingMessage } from 'node:http';
-import type { AddressInfo, Socket } from 'node:net';
+import { connect, type AddressInfo, type Socket } from 'node:net';
+import { pipeline } from 'node:stream';
+import { TLSSocket } from 'node:tls';
+import type { Certificate } from './certificate';
+
+/** What a proxy sends instead of opening a tunnel. */
+export interface TunnelRefusal {
+  readonly status: number;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string;
+}
 
 /** A fake corporate proxy that records requests. */
 export interface Proxy {
@@ -10,14 +20,20 @@ export interface Proxy {
   readonly requests: string[];
   /** The last request's proxy credentials. */
   authorization(): string | undefined;
+  /** While set, it answers every `CONNECT` with this. */
+  refusal: TunnelRefusal | undefined;
+  /** Closes the open tunnels, so that the next request asks for a new one. */
+  closeTunnels(): void;
   stop(): Promise<void>;
 }
 
 /**
- * Starts a local proxy that refuses tunnels.
- * @param target receives all plain requests, whatever their host
+ * Starts a local proxy.
+ * @param target receives all requests, whatever their host
+ * @param certificate is shown at the other end of each tunnel. Without one, tunnels are refused.
  */
-export async function startProxy(target: string): Promise<Proxy> {
+export async function startProxy(target: string, certificate?: Certificate): Promise<Proxy> {
+  const tunnels = new Set<Socket>();
   const requests: string[] = [];
   let authorization: string | undefined;
   const note = ({ method = '', url = '', headers }: IncomingMessage): void => {
@@ -36,18 +52,34 @@ export async function startProxy(target: string): Promise<Proxy> {
   });
   server.on('connect', (request: IncomingMessage, socket: Socket) => {
     note(request);
-    socket.end('HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\nConnection: close\r\n\r\n');
+    socket.on('error', () => undefined); // a client may hang up at any time
+    if (proxy.refusal !== undefined) return void socket.end(formatRefusal(proxy.refusal));
+    socket.write('HTTP/1.1 200 Connection established\r\n\r\n');
+    const inside = new TLSSocket(socket, { isServer: true, ...certificate });
+    tunnels.add(inside);
+    const onward = connect(Number(new URL(target).port), '127.0.0.1');
+    pipeline(inside, onward, inside, () => tunnels.delete(inside));
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
-  return {
+  const proxy: Proxy = {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     requests,
     authorization: () => authorization,
+    refusal: certificate === undefined ? { status: 403 } : undefined,
+    closeTunnels: () => tunnels.forEach((tunnel) => tunnel.destroy()),
     async stop() {
+      proxy.closeTunnels();
       server.closeAllConnections();
       server.close();
       await once(server, 'close');
     },
   };
+  return proxy;
+}
+
+function formatRefusal({ status, headers, body = '' }: TunnelRefusal): string {
+  const all = { ...headers, 'Content-Length': Buffer.byteLength(body), Connection: 'close' };
+  const lines = Object.entries(all).map(([name, value]) => `${name}: ${value}`);
+  return [`HTTP/1.1 ${status} Answer`, ...lines, '', body].join('\r\n');
 }

@@ -31,6 +31,11 @@ export class ExtensionLog {
     if (others.length > 0) throw new Error(`The extension logged an error:\n${others.join('')}`);
   }
 
+  /** All that the extension has logged, at any level. */
+  async readText(): Promise<string> {
+    return (await this.read('CloudHSM.log')).join('');
+  }
+
   /** VS Code's own logs of the extension hosts, which have the errors that nothing caught. */
   readHostLogs(): Promise<readonly string[]> {
     return this.read('remoteexthost.log');

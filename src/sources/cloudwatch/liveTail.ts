@@ -4,7 +4,7 @@ import type { AwsConnection } from '../model/connection';
 import { HumanError } from '../humanError';
 import type { LiveEvent, LiveUpdate } from '../model/logSource';
 import { isLogsEndpoint } from './calls/serviceConnection';
-import { awsCauseOf, awsErrorOf, namesKmsKey } from './errors/awsErrorKind';
+import { awsCauseOf, awsErrorOf, namesKmsKey, proxyErrorNames } from './errors/awsErrorKind';
 
 /** Regions of the partitions without live tail. Source: CloudWatch Logs User Guide, Live Tail. */
 const withoutLiveTail = /^(?:cn|us-gov)-/;
@@ -34,7 +34,8 @@ export function explainLiveTailRefusal(error: unknown): unknown {
     );
   }
   if (error.nature === 'passing' || error.nature === 'signIn') return error;
-  if (namesKmsKey(cause)) return unavailable(error.message, error.cause);
+  const isOfProxy = Object.values<string>(proxyErrorNames).includes(cause.name);
+  if (isOfProxy || namesKmsKey(cause)) return unavailable(error.message, error.cause);
   const sentence =
     cause.name === 'AccessDeniedException'
       ? l10n.t('The credentials in use do not allow logs:StartLiveTail.')

@@ -6,6 +6,7 @@ import type { ProxyChoice } from './proxyChoice';
 import { noEndpointVariants, type ServiceConnection } from './serviceConnection';
 import { quietLogger } from './quietLogger';
 import type { RequestLog } from './requestLog';
+import { requireTls } from './requireTls';
 import { nonEmpty, readProfileSettings } from '../credentials/profiles';
 
 /** In ms. A page is at most 1 MB, so a healthy connection finishes long before. */
@@ -77,6 +78,7 @@ export async function buildClientSettings(
     maxAttempts: 4,
     retryMode: 'standard',
     ...transport,
+    extensions: [requireTls],
     logger: quietLogger,
     ...(profile !== undefined && { profile }),
     credentials:

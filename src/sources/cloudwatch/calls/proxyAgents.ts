@@ -6,6 +6,7 @@ import * as http from 'node:http';
 import * as https from 'node:https';
 import { getOrAdd } from '../../../log/collections/maps';
 import { HumanError } from '../../humanError';
+import { parseProxyAddress } from './proxyAddress';
 import type { ProxyChoice } from './proxyChoice';
 
 /** Same as the SDK's default agents. */
@@ -43,16 +44,18 @@ export class ProxyAgent extends Agent {
   }
 }
 
-function proxyAgent(scheme: 'http' | 'https', proxy: string): http.Agent {
-  if (!URL.canParse(proxy) || !/^https?:$/.test(new URL(proxy).protocol)) {
+function proxyAgent(scheme: 'http' | 'https', address: string): http.Agent {
+  const { url, authorization } = parseProxyAddress(address);
+  if (!URL.canParse(url) || !/^https?:$/.test(new URL(url).protocol)) {
     throw new HumanError(
       l10n.t(
-        'The proxy address must begin with http:// or https://. Correct HTTPS_PROXY, or the VS Code setting http.proxy.',
+        'The proxy address must begin with http:// or https://, and end with a host and its port. Correct HTTPS_PROXY, or the VS Code setting http.proxy.',
       ),
       'retry',
     );
   }
+  const headers = authorization === undefined ? {} : { 'Proxy-Authorization': authorization };
   return scheme === 'https'
-    ? new HttpsProxyAgent(proxy, options)
-    : new HttpProxyAgent(proxy, options);
+    ? new HttpsProxyAgent(url, { ...options, headers })
+    : new HttpProxyAgent(url, { ...options, headers });
 }

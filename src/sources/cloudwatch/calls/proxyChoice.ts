@@ -1,6 +1,6 @@
 import { nonEmpty, type Environment } from '../credentials/profiles';
 
-/** Returns the proxy URL for a request, or undefined to connect directly. */
+/** Returns the proxy's address for a request, or undefined to connect directly. */
 export type ProxyChoice = (url: URL) => string | undefined;
 
 export interface ProxySettings {
@@ -33,7 +33,7 @@ export function proxyChoice(settings: () => ProxySettings): ProxyChoice {
     const proxy = url.protocol === 'https:' ? https : http;
     if (proxy === undefined || isLoopback(url.hostname)) return undefined;
     if (except.some((entry) => matches(entry.toLowerCase(), url))) return undefined;
-    return proxy.includes('://') ? proxy : `http://${proxy}`;
+    return proxy;
   };
 }
 

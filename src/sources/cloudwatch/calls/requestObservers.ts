@@ -5,6 +5,7 @@ import type { HttpRequest, HttpResponse, MetadataBearer, MiddlewareStack } from 
 import { awsErrorOf } from '../errors/awsErrorKind';
 import { type AwsOperation, servicePrefix, type SignInOperation } from './awsServices';
 import type { RequestAttempt, RequestLog } from './requestLog';
+import type { ExtensibleClient } from './requireTls';
 
 type Outcome = Pick<RequestAttempt, 'status' | 'error' | 'requestId' | 'items'>;
 
@@ -38,14 +39,6 @@ function describeOutput({ output }: { output: MetadataBearer }): Outcome {
     status: $metadata.httpStatusCode,
     requestId: $metadata.requestId,
     items: lengths.length === 0 ? undefined : lengths.reduce((sum, length) => sum + length),
-  };
-}
-
-/** The part of an SDK client that its `extensions` can configure. */
-interface ExtensibleClient {
-  region(): () => Promise<string>;
-  httpHandler(): {
-    handle(request: HttpRequest, options?: object): Promise<{ response: HttpResponse }>;
   };
 }
 

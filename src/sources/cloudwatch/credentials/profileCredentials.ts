@@ -11,6 +11,7 @@ import type { SignInService } from '../calls/awsServices';
 import { quietLogger } from '../calls/quietLogger';
 import type { RequestLog } from '../calls/requestLog';
 import { observeSignIn } from '../calls/requestObservers';
+import { requireTls } from '../calls/requireTls';
 import {
   isLogsEndpoint,
   noEndpointVariants,
@@ -98,7 +99,7 @@ export async function createCredentialProvider(
       ...(sts.endpoint && { endpoint: sts.endpoint, ...noEndpointVariants }),
       ignoreConfiguredEndpointUrls: true,
       logger,
-      extensions: observeSignIn(requestLog),
+      extensions: [requireTls, ...observeSignIn(requestLog)],
     };
     const { sessions } = files;
     return fromRoleChain(chain, { ...interaction, connection, transport, sessions, clientConfig });
@@ -304,7 +305,7 @@ function fromSettings(
       const clientConfig = {
         requestHandler,
         logger,
-        extensions: observeSignIn(requestLog),
+        extensions: [requireTls, ...observeSignIn(requestLog)],
         ...(isCustom && noEndpointVariants),
       };
       return from({ ...noFiles, clientConfig, profile: 'default', configFilepath });

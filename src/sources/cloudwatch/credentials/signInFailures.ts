@@ -30,6 +30,7 @@ const transportKinds: ReadonlySet<AwsErrorKind> = new Set<AwsErrorKind>([
   'untrustedCertificate',
   'noTls',
   'proxyLogin',
+  'proxyUnreachable',
   'gatewayFailure',
   'notCloudWatch',
   'unknownCall',

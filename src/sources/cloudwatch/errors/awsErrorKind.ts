@@ -31,6 +31,7 @@ export type AwsErrorKind =
   | 'pageTokenExpired'
   | 'serviceFailure'
   | 'proxyLogin'
+  | 'proxyUnreachable'
   | 'unknownCall'
   | 'gatewayFailure'
   | 'notCloudWatch'
@@ -79,6 +80,14 @@ export function awsCauseOf(error: unknown): AwsError {
   return awsErrorOf(error instanceof HumanError ? error.cause : undefined);
 }
 
+/** The errors of `requireTls.ts`. */
+export const proxyErrorNames = { reply: 'ProxyReply', unreachable: 'ProxyUnreachable' } as const;
+
+/** Whether a proxy answered in place of the service. Nothing but the status of that answer was read. */
+export function isProxyReply({ name }: AwsError): boolean {
+  return name === proxyErrorNames.reply;
+}
+
 /** Error names of the services we call, of STS, and those common to all services. */
 const kindByName: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKind>([
   ['ExpiredToken', 'expiredCredentials'],
@@ -112,6 +121,7 @@ const kindByName: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKi
   ['SessionStreamingException', 'serviceFailure'],
   ['ServiceUnavailableException', 'serviceFailure'],
   ['UnknownOperationException', 'unknownCall'],
+  [proxyErrorNames.unreachable, 'proxyUnreachable'],
 ]);
 
 /** Node's network and file error codes. */
@@ -145,12 +155,18 @@ type Destination = Pick<ServiceConnection, 'region' | 'endpoint'>;
 export function classifyAwsError(error: AwsError, given: Destination): AwsErrorKind {
   const destination = error.signInCall?.connection ?? given;
   // Network errors go before the HTTP status, because a response can be cut off.
-  return (
+  const kind =
     classifyByName(error) ??
     classifyNetworkError(error, destination) ??
-    classifyByStatus(error, destination)
-  );
+    classifyByStatus(error, destination);
+  return isProxyReply(error) ? (proxyKinds[kind] ?? kind) : kind;
 }
+
+/** What a proxy's status cannot say about the service, and the kind that is retried in the same way. */
+const proxyKinds: Partial<Record<AwsErrorKind, AwsErrorKind>> = {
+  serviceFailure: 'gatewayFailure',
+  unknownCall: 'notCloudWatch',
+};
 
 function classifyByName(error: AwsError): AwsErrorKind | undefined {
   const { name, code, message, status } = error;
@@ -208,10 +224,11 @@ export function namesKmsKey({ message }: AwsError): boolean {
   return /perform: kms:|\barn:[\w-]+:kms:|\bKMS key\b|customer master key/i.test(message);
 }
 
-function classifyByStatus({ name, status }: AwsError, { endpoint }: Destination): AwsErrorKind {
+function classifyByStatus(error: AwsError, { endpoint }: Destination): AwsErrorKind {
+  const { name, status } = error;
   if (status === undefined) return 'other';
   // A response that is not JSON, or has no error name, comes from an intermediary.
-  const isOfAws = name !== 'SyntaxError' && !name.startsWith('Unknown');
+  const isOfAws = name !== 'SyntaxError' && !name.startsWith('Unknown') && !isProxyReply(error);
   // Emulators respond this way to operations they lack, so retrying is pointless.
   if (status === 500 && !isOfAws && endpoint !== undefined) return 'unknownCall';
   // Gateways have their own status codes. 500 means that the server itself failed.

@@ -8,6 +8,7 @@ import {
   classifyAwsError,
   awsErrorOf,
   type AwsCall,
+  isProxyReply,
   namesKmsKey,
 } from './awsErrorKind';
 import {
@@ -24,6 +25,13 @@ import {
 } from './credentialsAdvice';
 import { summarizeAwsError } from './errorSummaries';
 import {
+  explainForeignAnswer,
+  explainGatewayFailure,
+  explainProxyLogin,
+  explainProxyThrottling,
+  explainUnreachableProxy,
+} from './proxyAdvice';
+import {
   endpointRemedy,
   endpointSettingName,
   isMissingAddress,
@@ -34,7 +42,6 @@ import {
   serviceName,
   explainServiceFailure,
   explainUnknownCall,
-  explainGatewayFailure,
 } from './serviceAdvice';
 import { awsAction, servicePrefix, serviceTitle } from '../calls/awsServices';
 import type { ProfileInUse } from '../credentials/profiles';
@@ -205,6 +212,7 @@ function chooseAdvice(
         remedy: endpointRemedy(connection),
       };
     case 'throttled':
+      if (isProxyReply(error)) return explainProxyThrottling(call);
       return l10n.t(
         '{0} is throttling requests because this account sends too many in region {1}. Wait a minute, then try again.',
         title,
@@ -229,24 +237,11 @@ function chooseAdvice(
     case 'gatewayFailure':
       return explainGatewayFailure(call, error);
     case 'proxyLogin':
-      return l10n.t(
-        'The proxy for {0} asks for a user name and a password (HTTP status 407). Add them to the address in {1}: http://NAME:PASSWORD@HOST:PORT',
-        service,
-        connection.byOptions === true
-          ? 'HTTPS_PROXY'
-          : l10n.t('the setting {0} or in {1}', 'http.proxy', 'HTTPS_PROXY'),
-      );
+      return explainProxyLogin(call);
+    case 'proxyUnreachable':
+      return explainUnreachableProxy(call);
     case 'notCloudWatch':
-      return {
-        message: l10n.t(
-          'The server answering for {0} is not {1} (HTTP status {2}). Check the proxy, the sign-in page of the network and {3}.',
-          service,
-          title,
-          error.status ?? '',
-          endpointSettingName(connection),
-        ),
-        remedy: endpointRemedy(connection),
-      };
+      return explainForeignAnswer(call, error);
     case 'other': {
       if (error.name === 'InvalidParameterException' && call.operation === 'FilterLogEvents') {
         return l10n.t(

@@ -29,6 +29,7 @@ const summaries: Readonly<Record<AwsErrorKind, readonly [cause: string, retryLab
   pageTokenExpired: ['The list has expired'],
   serviceFailure: ['The service failed', 'Try again in a minute'],
   proxyLogin: ['Proxy needs a password', 'Set http.proxy, then try again'],
+  proxyUnreachable: ['Proxy not reachable', 'Check http.proxy, then try again'],
   unknownCall: ['Endpoint lacks this API'],
   gatewayFailure: ['Proxy cannot reach AWS', 'Try again in a minute'],
   notCloudWatch: ['The answer is not from AWS', 'Check the proxy, then try again'],

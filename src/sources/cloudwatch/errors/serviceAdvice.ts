@@ -141,12 +141,3 @@ export function explainUnknownCall(call: AwsCall): ErrorAdvice {
     remedy: endpointRemedy(call.connection),
   };
 }
-
-/** A proxy or gateway could not reach the service. */
-export function explainGatewayFailure(call: AwsCall, { status }: AwsError): ErrorAdvice {
-  return l10n.t(
-    'A proxy or gateway could not reach {0} (HTTP status {1}). Try again in a minute. If it still fails, check the proxy and its access to that address.',
-    serviceName(call),
-    status ?? '',
-  );
-}

@@ -13,6 +13,7 @@ import { cliCommands } from '../../../../src/cli/commands';
 import { serveMcp } from '../../../../src/cli/mcp/server';
 import { unprintable } from '../../../../src/log/text/printable';
 import { type Clock, systemClock } from '../../../../src/sources/clock';
+import { startProxy } from '../../../endpoint/proxy';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { auditLog, auditText, loginOf } from '../../../extension/auditTexts';
 import { Assistant, revisions, type Row } from '../../../fixtures/assistant';
@@ -452,6 +453,20 @@ describe('the MCP server', () => {
     });
     afterEach(() => endpoint.faults.clear());
     after(() => Promise.all([endpoint.stop(), awsFiles.remove()]));
+
+    it('does not pass on what a proxy answers in place of AWS @slow', async () => {
+      const proxy = await startProxy(endpoint.url);
+      const body = '{"__type":"ResourceNotFoundException","message":"No such log group."}';
+      proxy.refusal = { status: 400, body };
+      try {
+        awsFiles.setEnvironment({ HTTPS_PROXY: proxy.url });
+        const assistant = await start([...operands, '--endpoint', 'https://aws.invalid']);
+        assert.match(await assistant.error('count'), /A proxy answered .* \(HTTP status 400\)/);
+      } finally {
+        awsFiles.setEnvironment({ HTTPS_PROXY: '' });
+        await proxy.stop();
+      }
+    });
 
     it('runs a credential process that failed in a shell again at the next call @slow', async function () {
       skipOnWindows(this, 'shell');

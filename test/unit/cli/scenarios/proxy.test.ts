@@ -59,10 +59,34 @@ describe('the CloudWatch commands behind a proxy', () => {
     assert.deepEqual([...new Set(proxy.requests)], ['POST http://logs.test/']);
   });
 
-  it('authenticate with the name and password in its URL', async () => {
-    files.setEnvironment({ HTTP_PROXY: proxy.url.replace('//', '//person:secret@') });
-    assert.equal((await run('clusters', ...remoteEndpoint)).code, 0);
-    assert.equal(proxy.authorization(), `Basic ${Buffer.from('person:secret').toString('base64')}`);
+  for (const [written, meant] of [
+    ['person:secret', 'person:secret'],
+    ['person:50%off', 'person:50%off'],
+    ['CORP\\joe:a#b/c?d@e', 'CORP\\joe:a#b/c?d@e'],
+    ['CORP%5Cjoe:50%25', 'CORP\\joe:50%'],
+  ] as const) {
+    it(`authenticate with ${written} from its address`, async () => {
+      const address = proxy.url.replace('//', `//${written}@`);
+      files.setEnvironment({ HTTP_PROXY: address, HTTPS_PROXY: address });
+      const expected = `Basic ${Buffer.from(meant).toString('base64')}`;
+      await run('clusters', ...region);
+      assert.equal(proxy.authorization(), expected);
+      assert.equal((await run('clusters', ...remoteEndpoint)).code, 0);
+      assert.equal(proxy.authorization(), expected);
+    });
+  }
+
+  it('ask for a password if its address has none, and otherwise say that it was rejected', async () => {
+    proxy.refusal = { status: 407 };
+    files.setEnvironment({ HTTPS_PROXY: proxy.url });
+    assert.match(
+      (await run('clusters', ...region)).stderr,
+      /Add them to the address in HTTPS_PROXY/,
+    );
+    files.setEnvironment({ HTTPS_PROXY: proxy.url.replace('//', '//person:not-shown@') });
+    const { stderr } = await run('clusters', ...region, '--debug');
+    assert.match(stderr, /rejected the user name and password in HTTPS_PROXY \(HTTP status 407\)/);
+    assert.doesNotMatch(stderr, /not-shown|Add them/);
   });
 
   it('open a tunnel to AWS through it, and report if it refuses the tunnel', async () => {
@@ -72,7 +96,7 @@ describe('the CloudWatch commands behind a proxy', () => {
     assert.deepEqual(proxy.requests, ['CONNECT logs.eu-central-1.amazonaws.com:443']);
     assert.match(
       stderr,
-      /The server answering for CloudWatch Logs .* \(HTTP status 403\)\. Check the proxy/,
+      /A proxy answered in place of CloudWatch Logs .* \(HTTP status 403\)\. Check the proxy/,
     );
   });
 

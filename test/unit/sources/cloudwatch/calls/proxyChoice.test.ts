@@ -29,7 +29,6 @@ describe('the proxy of the environment', () => {
       proxy,
     ],
     ['is not used if the variable is empty', { HTTPS_PROXY: '' }, 'https://a.test', undefined],
-    ['may be given without http://', { HTTPS_PROXY: 'proxy.test:3128' }, 'https://a.test', proxy],
     ['is never used for 127.0.0.1', { HTTP_PROXY: proxy }, 'http://127.0.0.1:4566', undefined],
     ['is never used for localhost', { HTTP_PROXY: proxy }, 'http://localhost:4566', undefined],
     ['is never used for ::1', { HTTP_PROXY: proxy }, 'http://[::1]:4566', undefined],

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { createHash, generateKeyPairSync, randomUUID } from 'node:crypto';
 import dns from 'node:dns';
 import { once } from 'node:events';
@@ -8,13 +7,17 @@ import * as http from 'node:http';
 import * as https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import * as path from 'node:path';
-import type { Context } from 'mocha';
+import {
+  environmentProxy,
+  proxyChoice,
+} from '../../../../../src/sources/cloudwatch/calls/proxyChoice';
 import { CloudWatchSource } from '../../../../../src/sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from '../../../../../src/sources/cloudwatch/credentials/mfaSessions';
 import { HumanError } from '../../../../../src/sources/humanError';
+import { createCertificate, trustCertificate } from '../../../../endpoint/certificate';
+import { type Proxy, startProxy, type TunnelRefusal } from '../../../../endpoint/proxy';
 import { listedItems } from '../../../../fixtures/listedItems';
 import { useShortBackoff } from '../../../../fixtures/shortBackoff';
-import { skip } from '../../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
 import { runCommand } from '../../../cli/fakeIo';
 import { explainAwsError } from '../../../../../src/sources/cloudwatch/errors/awsErrors';
@@ -34,6 +37,7 @@ describe('a sign-in', () => {
   let home: TemporaryFolder;
   let services: CredentialServices;
   let server: http.Server | undefined;
+  let proxy: Proxy | undefined;
 
   beforeEach(async () => {
     files = await makeAwsFiles();
@@ -61,7 +65,8 @@ describe('a sign-in', () => {
     Object.assign(dns, { lookup });
     server?.closeAllConnections();
     server?.close();
-    await Promise.all([services.stop(), files.remove(), home.remove()]);
+    await Promise.all([proxy?.stop(), services.stop(), files.remove(), home.remove()]);
+    proxy = undefined;
   });
 
   async function listen(created: http.Server, scheme = 'http'): Promise<string> {
@@ -75,13 +80,17 @@ describe('a sign-in', () => {
     () =>
       listen(http.createServer((_, response) => response.writeHead(status, headers).end(body)));
 
-  function listenUntrusted(context: Context): Promise<string> {
-    const args =
-      'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=proxy -keyout -';
-    const { stdout: pem, status } = spawnSync('openssl', args.split(' '));
-    if (status !== 0) skip(context, 'openssl is not installed');
-    return listen(https.createServer({ key: pem, cert: pem }), 'https');
+  async function listenUntrusted(): Promise<string> {
+    return listen(https.createServer(await createCertificate(['proxy.test'])), 'https');
   }
+
+  /** @returns an endpoint, for which a proxy sends this instead of opening a tunnel */
+  const proxyAnswering = (refusal: TunnelRefusal) => async () => {
+    proxy = await startProxy(services.url);
+    proxy.refusal = refusal;
+    files.setEnvironment({ HTTPS_PROXY: proxy.url });
+    return 'https://aws.invalid';
+  };
 
   async function closedPort(): Promise<string> {
     const url = await listen(http.createServer());
@@ -91,9 +100,7 @@ describe('a sign-in', () => {
 
   const page = '<html><body>Blocked</body></html>';
   /** How to start each fault, its row in the tree, and its message in the terminal. */
-  const faults: Readonly<
-    Record<string, readonly [(context: Context) => Promise<string>, string, RegExp]>
-  > = {
+  const faults: Readonly<Record<string, readonly [() => Promise<string>, string, RegExp]>> = {
     'an untrusted certificate': [listenUntrusted, 'TLS certificate not trusted', /is not trusted/],
     'a block page': [serverAnswering(403, page), 'The answer is not from AWS', /HTTP status 403/],
     'a network’s sign-in page': [
@@ -104,6 +111,20 @@ describe('a sign-in', () => {
     'an empty answer': [serverAnswering(200, ''), 'The answer is not from AWS', /HTTP status 200/],
     'HTTP 407': [serverAnswering(407, ''), 'Proxy needs a password', /asks for a user name/],
     'a failing gateway': [serverAnswering(502, page), 'Proxy cannot reach AWS', /HTTP status 502/],
+    'a proxy that forges a success': [
+      proxyAnswering({ status: 201, body: '{}' }),
+      'The answer is not from AWS',
+      /A proxy answered in place of .* \(HTTP status 201\)/,
+    ],
+    'a proxy that forges a refusal': [
+      proxyAnswering({
+        status: 401,
+        headers: { 'x-amzn-errortype': 'UnauthorizedException' },
+        body: '<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>',
+      }),
+      'The answer is not from AWS',
+      /A proxy answered in place of .* \(HTTP status 401\)/,
+    ],
     'a dropped connection': [
       () => listen(http.createServer(({ socket }) => socket.destroy())),
       'Network not responding',
@@ -200,7 +221,8 @@ describe('a sign-in', () => {
   };
 
   function sourceIn(region: string, mfa = new MfaSessions()): CloudWatchSource {
-    return new CloudWatchSource({ name: 'a', region, profile: 'p' }, { mfa });
+    const options = { mfa, proxy: () => proxy && proxyChoice(environmentProxy) };
+    return new CloudWatchSource({ name: 'a', region, profile: 'p' }, options);
   }
 
   async function failureOf(items: AsyncIterable<unknown>): Promise<HumanError> {
@@ -235,9 +257,25 @@ describe('a sign-in', () => {
       assert.deepEqual([operations.length, ofSts(operations)], [sent.length, ofSts(sent)]);
     });
 
+    it(`with ${kind} works through a proxy’s tunnel, also with --debug @slow`, async () => {
+      const certificate = await createCertificate(['aws.invalid']);
+      proxy = await startProxy(services.url, certificate);
+      files.setEnvironment({
+        ...(await trustCertificate(certificate, home.path)),
+        HTTPS_PROXY: proxy.url,
+        AWS_ENDPOINT_URL: 'https://aws.invalid',
+      });
+      await files.writeConfig(`[profile p]\n${await settings()}`);
+      const args = ['clusters', '--profile', 'p', '--region', 'eu-west-1', '--debug'];
+      // The local services refuse every renewal of `aws login`.
+      const answer =
+        kind === 'aws login' ? /AccessDeniedException/ : /DescribeLogGroups .* status=200/;
+      assert.match((await runCommand(args, {})).stderr, answer);
+    });
+
     for (const [fault, [start, cause, stderrPattern]] of Object.entries(faults)) {
-      it(`with ${kind} names ${fault} as the cause, in the tree and in the terminal @slow`, async function () {
-        files.setEnvironment({ AWS_ENDPOINT_URL: await start(this) });
+      it(`with ${kind} names ${fault} as the cause, in the tree and in the terminal @slow`, async () => {
+        files.setEnvironment({ AWS_ENDPOINT_URL: await start() });
         await files.writeConfig(`[profile p]\n${await settings()}`);
         const source = sourceIn('eu-west-1');
         for (const attempt of ['first', 'second']) {
