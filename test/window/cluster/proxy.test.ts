@@ -1,5 +1,5 @@
 import * as assert from 'node:assert/strict';
-import { createCertificate, trustCertificate } from '../../endpoint/certificate';
+import { type Certificate, createCertificate, trustCertificate } from '../../endpoint/certificate';
 import { type Proxy, startProxy } from '../../endpoint/proxy';
 import { type Endpoint, startEndpoint } from '../../endpoint/server';
 import { loginOf } from '../../extension/auditTexts';
@@ -16,10 +16,10 @@ import type { VSCodeWindow } from '../vscodeWindow';
 const cluster = 'cluster-abcdefghij2';
 const stream = 'hsm-a4tzqk7wnme';
 
-// VS Code's own proxy agent carries the requests. The window is not the shared one, because Node.js reads the
-// certificates to trust only when it starts.
+// VS Code's own proxy agent carries the requests. The shared window lacks the variable that names the certificate.
 describe('a window behind a proxy', () => {
   let folder: TemporaryFolder;
+  let certificate: Certificate;
   let endpoint: Endpoint;
   let proxy: Proxy;
   let window: VSCodeWindow;
@@ -28,24 +28,26 @@ describe('a window behind a proxy', () => {
 
   before(async () => {
     folder = await temporaryFolder('cloudhsm-proxy');
-    const certificate = await createCertificate(['aws.invalid']);
-    const { AWS_CA_BUNDLE: trusted } = await trustCertificate(certificate, folder.path);
-    endpoint = await startEndpoint();
-    proxy = await startProxy(endpoint.url, certificate);
+    certificate = await createCertificate(['aws.invalid']);
     window = await openWindow({
       folder: folder.path,
       companions: [companion],
       settings: { 'cloudhsm.showSample': false },
-      env: { NODE_EXTRA_CA_CERTS: trusted },
+      env: await trustCertificate(certificate, folder.path),
     });
+  });
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    proxy = await startProxy(endpoint.url, certificate);
   });
   afterEach(async () => {
     await window.closeAll();
+    await Promise.all([proxy.stop(), endpoint.stop()]);
     await window.log.reset();
   });
   after(async () => {
     await window.close();
-    await Promise.all([proxy.stop(), endpoint.stop(), folder.remove()]);
+    await folder.remove();
   });
 
   /** Expands a connection that no other test has used. */
@@ -66,7 +68,6 @@ describe('a window behind a proxy', () => {
   }
 
   it('lists a cluster, follows its stream live and explains an opcode through a tunnel', async () => {
-    proxy.refusal = undefined;
     sendLogin('alice', 0);
     await connectThrough(proxy.url);
     await window.expandTreeRow(cluster);
@@ -78,14 +79,14 @@ describe('a window behind a proxy', () => {
     await explorer.row('bob').waitFor();
     await takePicture(window, 'proxy-live');
     await rowMenu(window, stream, 'Open Stream as Raw Text');
-    assert.match(await window.hover('CN_LOGIN'), /^Login/);
+    assert.match(await window.hover('CN_LOGIN'), /^User login/);
     await takePicture(window, 'proxy-hover');
     assert.deepEqual([...new Set(proxy.requests)], ['CONNECT aws.invalid:443']);
     await window.log.assertNoErrors();
   });
 
   it('reads from an http: endpoint through it', async () => {
-    sendLogin('alice', 2);
+    sendLogin('alice', 0);
     await connectThrough(proxy.url, 'http://aws.invalid');
     await window.treeRow(cluster);
     assert.ok(proxy.requests.includes('POST http://aws.invalid/'));
