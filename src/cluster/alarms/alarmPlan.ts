@@ -131,12 +131,16 @@ export function fitDescription(sentence: string): string {
   return text.slice(0, read);
 }
 
-/** Source: Amazon CloudWatch User Guide, "Alarming on logs". */
+/**
+ * Source: Amazon CloudWatch User Guide, "Alarming on logs". As in the AWS CDK's log alarm (aws/aws-cdk, pull request
+ * 38724), only `StartQuery` is limited to the log group.
+ */
 export function describeQueryRole(): string {
   return l10n.t(
-    'a role that trusts {0} and allows {1} on the log group',
+    'a role that trusts {0}, and allows {1} on the log group and {2} on all resources',
     'logs.amazonaws.com',
-    'logs:StartQuery, logs:StopQuery, logs:GetQueryResults and logs:DescribeLogGroups',
+    'logs:StartQuery',
+    'logs:StopQuery, logs:GetQueryResults and logs:DescribeLogGroups',
   );
 }
 

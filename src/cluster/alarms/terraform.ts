@@ -28,10 +28,13 @@ export function writeTerraform(plan: AlarmPlan): string {
   ];
   // Settings in the provider block take precedence.
   const apply = settings.length === 0 ? [] : [[...settings, 'terraform apply'].join(' ')];
+  const folderNote = l10n.t(
+    'Give each cluster its own folder or module: the resources of two clusters have the same addresses.',
+  );
   const variablesNote = l10n.t(
     'A variable may be declared only once in a folder. If another file there declares it, delete it from this one.',
   );
-  const comments = [...formatAlarmHeader(plan), variablesNote, ...apply]
+  const comments = [...formatAlarmHeader(plan), folderNote, variablesNote, ...apply]
     .map(formatComment)
     .join('');
   const filters = plan.filters.map(

@@ -110,7 +110,7 @@ describe('an alarm on a query', () => {
     );
     assert.match(
       writeTerraform(planOf('x')),
-      /^# A variable may be declared only once in a folder/m,
+      /^# Give each cluster its own folder or module.*\n# A variable may be declared only once/m,
     );
   });
 
@@ -123,7 +123,7 @@ describe('an alarm on a query', () => {
     for (const write of [writeCloudFormation, writeTerraform, writeAwsCliScript])
       assert.match(
         write(planOf('x')),
-        /trusts logs\.amazonaws\.com and allows logs:StartQuery, logs:StopQuery, logs:GetQueryResults and logs:DescribeLogGroups/,
+        /trusts logs\.amazonaws\.com, and allows logs:StartQuery on the log group and logs:StopQuery, logs:GetQueryResults and logs:DescribeLogGroups on all resources/,
       );
   });
 });
