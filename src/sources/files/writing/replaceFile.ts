@@ -123,7 +123,13 @@ function writeError(error: unknown): unknown {
   if (syscall !== 'rename' || ![...unsupported, ...refusals].includes(code)) {
     const sentence =
       'it cannot be written ({0}). Check its folder, its permissions and the free disk space.';
-    return new HumanError(l10n.t(sentence, code));
+    const advice = l10n.t(sentence, code);
+    // A bucket may refuse to write the lock file a second time, before anything is renamed.
+    if (code !== 'EPERM' || process.platform === 'win32') return new HumanError(advice);
+    const bucket = l10n.t(
+      'If the folder is a mounted bucket, write to a local disk, then copy the file.',
+    );
+    return new HumanError(`${advice} ${bucket}`);
   }
   const sentence =
     process.platform === 'win32' && !unsupported.includes(code)

@@ -109,6 +109,15 @@ describe('editing a file', () => {
     assert.deepEqual(state(), ['old', 'a.json']);
   });
 
+  it('names a mounted bucket as a possible cause if writing is not permitted', async function () {
+    skipOnWindows(this, 'permissions');
+    mock.method(fs, 'writeFileSync', () => assert.fail(systemError('EPERM')));
+    await assert.rejects(
+      editFile(path.join(folder.path, 'b.json'), () => 'new'),
+      /cannot be written \(EPERM\).* If the folder is a mounted bucket/,
+    );
+  });
+
   it('names the cause, and writes nothing, if the file system has no rename', async () => {
     refuseRename('ENOSYS');
     for (const target of [file, path.join(folder.path, 'b.json')])
