@@ -42,3 +42,6 @@ export const explorerViewTypes = ['cloudhsm.explorer', 'cloudhsm.explorer.file']
 export const exploreSelected = '_cloudhsm.exploreSelected';
 
 export const healthViewType = 'cloudhsm.health';
+
+/** VS Code's scheme, in a remote or browser window, for a file on the user's own computer. */
+export const localScheme = 'vscode-local';

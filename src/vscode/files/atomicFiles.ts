@@ -1,11 +1,12 @@
 import * as vscode from 'vscode';
+import { localScheme } from '../addresses/schemes';
 
 /**
  * Whether a file or folder was chosen with **Show Local** in a browser. The browser allows access
  * to nothing beside it, and its save dialog has already created the file.
  */
 export function isChosenInBrowser(uri: vscode.Uri): boolean {
-  return uri.scheme === 'vscode-local' && vscode.env.uiKind === vscode.UIKind.Web;
+  return uri.scheme === localScheme && vscode.env.uiKind === vscode.UIKind.Web;
 }
 
 /**

@@ -58,8 +58,9 @@ const reading = commands
 
 describe('the schemes of the extension', () => {
   it('each separate their paths with a slash, also for a Windows client of a Linux host', () => {
+    const foreign: readonly unknown[] = [schemes.liveTailScheme, schemes.localScheme];
     const own = Object.entries(schemes).flatMap(([name, scheme]) =>
-      name.endsWith('Scheme') && scheme !== schemes.liveTailScheme ? [scheme] : [],
+      name.endsWith('Scheme') && !foreign.includes(scheme) ? [scheme] : [],
     );
     const formatting = { label: '${path}', separator: '/' };
     assert.deepEqual(

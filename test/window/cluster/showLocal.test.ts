@@ -88,7 +88,7 @@ describe('saving to the computer of a browser with Show Local', () => {
     );
   });
 
-  it('exports the evidence of a local log to a local folder, with checksums that match', async () => {
+  async function openLocalLog(): Promise<void> {
     const log = labEntries(Date.UTC(2026, 2, 2), 20).map(({ message }) => `${message}\n\n`);
     await window().page.evaluate(`(async () => {
       const file = await ${disk}.getFileHandle('local.hsmaudit', { create: true });
@@ -101,6 +101,17 @@ describe('saving to the computer of a browser with Show Local', () => {
     await window().runCommand('File: Open File...');
     await chooseLocal('local.hsmaudit');
     await window().waitForEditor('local.hsmaudit');
+  }
+
+  it('says why a local log cannot be verified', async () => {
+    await openLocalLog();
+    await window().runCommand('CloudHSM: Verify Logs…');
+    await window().notification('This log is on your own computer');
+    await takePicture(window(), 'verify-local');
+  });
+
+  it('exports the evidence of a local log to a local folder, with checksums that match', async () => {
+    await openLocalLog();
     await window().runCommand('CloudHSM: Export Evidence…');
     const proceed = window().page.getByRole('button', { name: 'Choose a Folder…' });
     await until('the folder is asked for', async () => {

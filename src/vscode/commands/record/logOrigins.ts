@@ -8,7 +8,7 @@ import {
   explorerUri,
 } from '../../addresses/explorerAddress';
 import { mergedName } from '../../addresses/tabName';
-import { explorerScheme } from '../../addresses/schemes';
+import { explorerScheme, localScheme } from '../../addresses/schemes';
 import { parseStreamUri } from '../../addresses/streamAddress';
 import { isAudit } from '../../platform/languageIds';
 import { findOpenDocument } from '../../platform/openTexts';
@@ -29,7 +29,7 @@ export interface LogOrigins {
 /**
  * The clicked cluster, or else what the active tab shows, or else a cluster that the user picks.
  * @returns undefined on Escape
- * @throws HumanError for a log that is not saved
+ * @throws HumanError for a log that is not saved, or not on the extension's machine
  */
 export async function chooseLogsToVerify(
   context: CommandContext,
@@ -47,14 +47,19 @@ export async function chooseLogsToVerify(
     return address && clusterOrigins(address);
   }
   const stored = findStoredOrigins(tabUri);
-  if (stored === undefined) {
-    throw new HumanError(
-      vscode.l10n.t(
-        'Only a stored log can be verified. Save this log to a file, or undo its changes.',
-      ),
-    );
-  }
-  return stored;
+  if (stored !== undefined) return stored;
+  const isLocal = originsOf(tabUri).some(
+    (origin) => origin instanceof vscode.Uri && origin.scheme === localScheme,
+  );
+  throw new HumanError(
+    isLocal
+      ? vscode.l10n.t(
+          'This log is on your own computer, and only files on the remote machine can be verified. Upload it there, or run cloudhsm-logs verify on your computer.',
+        )
+      : vscode.l10n.t(
+          'Only a stored log can be verified. Save this log to a file, or undo its changes.',
+        ),
+  );
 }
 
 /** The cluster of the active tab, such as Health, or else one that the user picks. */
