@@ -38,7 +38,7 @@ export function buildCompletionLists(commands: readonly CliCommand[]): readonly 
                   command: name,
                   option: `--${option}`,
                   words: Object.entries((choices ?? items ?? prefixes)?.() ?? {}),
-                  takesFiles: value === 'FILE',
+                  takesFiles: value === 'FILE' || value === 'DIR',
                   isList: items !== undefined,
                   arePrefixes: prefixes !== undefined,
                 },

@@ -81,6 +81,10 @@ describe('shell completion', () => {
           (await completionsFor('audit', '--rules', __filename.slice(0, -1)))[0],
           __filename,
         );
+      if (shell !== 'bash') {
+        const [folder = ''] = await completionsFor('audit', '--cache', __dirname.slice(0, -1));
+        assert.equal(folder.replace(/\/$/, ''), __dirname);
+      }
       assert.ok((await completionsFor('completion', '')).includes('powershell'));
     });
   }
