@@ -148,7 +148,7 @@ export const parts = [
     what: `extension tests in ${process.env.DESKTOP_VSCODE || `VS Code ${newest}`}`,
     run: ['out/test/host/runExtensionTests.js', newest],
     after: ['types'],
-    needs: ['build', 'vscode'],
+    needs: process.env.DESKTOP_VSCODE ? ['build'] : ['build', 'vscode'],
     counts: true,
   },
   {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { importScript, type Part } from './importScript';
 
 async function chooseParts(...names: string[]): Promise<readonly Part[]> {
@@ -29,6 +30,18 @@ describe('the parts of npm test', () => {
     assert.ok(!namesOf(await chooseParts()).includes('extension'));
     const part = (await chooseParts('release')).find(({ name }) => name === 'extension');
     assert.deepEqual([part?.run[0], part?.env], ['out/test/host/runExtensionTests.js', undefined]);
+  });
+
+  it('install no browser and no served VS Code for extension tests in a desktop VS Code', () => {
+    const script = `import { chosenParts } from './scripts/parts.mjs';
+      console.log(chosenParts(['extension']).map(({ name }) => name).join());`;
+    const partsWith = (DESKTOP_VSCODE: string): string =>
+      execFileSync(process.execPath, ['--input-type=module', '--eval', script], {
+        env: { ...process.env, DESKTOP_VSCODE },
+        encoding: 'utf8',
+      }).trim();
+    assert.equal(partsWith(''), 'assembly,build,types,vscode,extension');
+    assert.equal(partsWith(process.execPath), 'assembly,build,types,extension');
   });
 
   it('run fewer generated cases by default, and all of them in release or a named part', async () => {
