@@ -12,10 +12,15 @@ export interface ProxySettings {
   readonly except: readonly string[];
 }
 
-/** Reads the same variables as the AWS CLI. Lowercase names take precedence. */
+/** Returns the variable's name in upper case, unless it is set in lower case. That takes precedence, as in the AWS CLI. */
+export function findProxyVariable(name: string, environment: Environment = process.env): string {
+  const lower = name.toLowerCase();
+  return nonEmpty(environment[lower]) === undefined ? name.toUpperCase() : lower;
+}
+
+/** Reads the same variables as the AWS CLI. */
 export function environmentProxy(environment: Environment = process.env): ProxySettings {
-  const of = (name: string): string | undefined =>
-    nonEmpty(environment[name.toLowerCase()]) ?? nonEmpty(environment[name]);
+  const of = (name: string) => nonEmpty(environment[findProxyVariable(name, environment)]);
   return {
     https: of('HTTPS_PROXY'),
     http: of('HTTP_PROXY'),

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { parseProxyAddress } from '../calls/proxyAddress';
-import { environmentProxy } from '../calls/proxyChoice';
+import { findProxyVariable } from '../calls/proxyChoice';
 import { serviceTitle } from '../calls/awsServices';
 import { type AwsError, type AwsCall, isProxyReply } from './awsErrorKind';
 import type { ErrorAdvice } from './credentialsAdvice';
@@ -23,13 +23,14 @@ export function explainProxyLogin(call: AwsCall): ErrorAdvice {
     );
   }
   const scheme = /^http:/i.test(endpoint) ? 'http' : 'https';
-  const { authorization } = parseProxyAddress(environmentProxy()[scheme] ?? '');
+  const variable = findProxyVariable(`${scheme}_proxy`);
+  const { authorization } = parseProxyAddress(process.env[variable] ?? '');
   return l10n.t(
     authorization === undefined
       ? 'The proxy for {0} asks for a user name and a password (HTTP status 407). Add them to the address in {1}: {2}'
       : 'The proxy for {0} rejected the user name and password in {1} (HTTP status 407). Correct them, write each % in them as %25, and check that the proxy allows Basic authentication.',
     service,
-    `${scheme.toUpperCase()}_PROXY`,
+    variable,
     addressForm,
   );
 }

@@ -81,11 +81,11 @@ describe('the CloudWatch commands behind a proxy', () => {
     files.setEnvironment({ HTTPS_PROXY: proxy.url });
     assert.match(
       (await run('clusters', ...region)).stderr,
-      /Add them to the address in HTTPS_PROXY/,
+      /Add them to the address in HTTPS_PROXY/i,
     );
-    files.setEnvironment({ HTTPS_PROXY: proxy.url.replace('//', '//person:not-shown@') });
+    files.setEnvironment({ https_proxy: proxy.url.replace('//', '//person:not-shown@') });
     const { stderr } = await run('clusters', ...region, '--debug');
-    assert.match(stderr, /rejected the user name and password in HTTPS_PROXY \(HTTP status 407\)/);
+    assert.match(stderr, /rejected the user name and password in https_proxy \(HTTP status 407\)/);
     assert.doesNotMatch(stderr, /not-shown|Add them/);
   });
 

@@ -120,6 +120,7 @@ describe('a reply to an https: request', () => {
     [403, 1, undefined, /Check the proxy, the sign-in page/],
     [407, 1, undefined, /asks for a user name and a password/],
     [429, 4, 'passing', /Wait a minute, then try again/],
+    [500, 4, undefined, /Check the proxy, the sign-in page/],
     [501, 1, undefined, /Check the proxy, the sign-in page/],
     [502, 4, 'passing', /Try again in a minute/],
     [503, 4, 'passing', /Try again in a minute/],

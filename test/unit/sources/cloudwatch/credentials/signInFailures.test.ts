@@ -92,6 +92,17 @@ describe('a sign-in', () => {
     return 'https://aws.invalid';
   };
 
+  /** Sends all requests through a proxy that opens tunnels to the local services. */
+  async function useTunnel(): Promise<void> {
+    const certificate = await createCertificate(['aws.invalid']);
+    proxy = await startProxy(services.url, certificate);
+    files.setEnvironment({
+      ...(await trustCertificate(certificate, home.path)),
+      HTTPS_PROXY: proxy.url,
+      AWS_ENDPOINT_URL: 'https://aws.invalid',
+    });
+  }
+
   async function closedPort(): Promise<string> {
     const url = await listen(http.createServer());
     server?.close();
@@ -242,6 +253,14 @@ describe('a sign-in', () => {
     assert.equal(stderr.replace(/.*debug: .*\n/g, ''), (await runCommand(args, {})).stderr);
   });
 
+  it('that STS refuses through a proxy’s tunnel is not blamed on the proxy with --debug @slow', async () => {
+    services.key = undefined;
+    await useTunnel();
+    await files.writeConfig(`[profile p]\n${roleProfileFrom(keys)}`);
+    const args = ['clusters', '--profile', 'p', '--region', 'eu-west-1', '--debug'];
+    assert.match((await runCommand(args, {})).stderr, /do not allow sts:AssumeRole/);
+  });
+
   for (const [kind, [settings, service]] of Object.entries(kinds)) {
     it(`with ${kind} is logged by --debug, without its secrets @slow`, async () => {
       files.setEnvironment({ AWS_ENDPOINT_URL: services.url });
@@ -258,13 +277,7 @@ describe('a sign-in', () => {
     });
 
     it(`with ${kind} works through a proxy’s tunnel, also with --debug @slow`, async () => {
-      const certificate = await createCertificate(['aws.invalid']);
-      proxy = await startProxy(services.url, certificate);
-      files.setEnvironment({
-        ...(await trustCertificate(certificate, home.path)),
-        HTTPS_PROXY: proxy.url,
-        AWS_ENDPOINT_URL: 'https://aws.invalid',
-      });
+      await useTunnel();
       await files.writeConfig(`[profile p]\n${await settings()}`);
       const args = ['clusters', '--profile', 'p', '--region', 'eu-west-1', '--debug'];
       // The local services refuse every renewal of `aws login`.
