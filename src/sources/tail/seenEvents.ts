@@ -9,7 +9,7 @@ const lookBackMs = { minute: minuteMs, hour: maxDelayMs } as const;
 export type LookBack = keyof typeof lookBackMs;
 /** Events to remember. A stream with more per hour gets a shorter look-back. */
 const maxKnown = 50_000;
-/** Events to remember regardless of age, to deduplicate very late live events. */
+/** The events that were seen last are remembered regardless of age, to deduplicate very late live events. */
 const minKnown = 2000;
 /** Interval between sweeps, in ms of log time. */
 const sweepEveryMs = 15_000;
@@ -127,20 +127,30 @@ export class SeenEvents {
     return true;
   }
 
-  /** Forgets events that are too old or exceed the limit. */
-  private sweep(): void {
-    const isFull = this.known.size > maxKnown * 1.2;
-    if (!isFull && this.confirmed - this.sweptAt < sweepEveryMs) return;
-    this.sweptAt = this.confirmed;
-    const oldestMs = Math.min(this.confirmed, this.lookedAtMs.hour) - maxDelayMs;
+  /** If too many events are remembered, the time (Unix ms) before which they should be forgotten. */
+  findExcessEndMs(): number | undefined {
+    const { known } = this;
+    if (known.size <= maxKnown * 1.2) return undefined;
+    const times = Float64Array.from(known.values(), ({ timestamp }) => timestamp).sort();
+    return Math.min(times[known.size - maxKnown] ?? 0, this.confirmed);
+  }
+
+  /** Forgets the events before a time (Unix ms). No later look finds a late event among them. */
+  forgetBefore(endMs: number): void {
+    let candidates = this.known.size - minKnown;
     for (const [key, { timestamp }] of this.known) {
-      if (this.known.size <= minKnown) return;
-      const isOld = timestamp < oldestMs;
-      const isTooMuch = timestamp < this.confirmed && this.known.size > maxKnown;
-      if (!isOld && !isTooMuch) continue;
+      if (candidates-- <= 0) return;
+      if (timestamp >= endMs) continue;
       this.known.delete(key);
       this.occurrences.delete(key);
       this.sinceMs = Math.max(this.sinceMs, timestamp + 1);
     }
+  }
+
+  /** Forgets the events that are older than any look goes back. */
+  private sweep(): void {
+    if (this.confirmed - this.sweptAt < sweepEveryMs) return;
+    this.sweptAt = this.confirmed;
+    this.forgetBefore(Math.min(this.confirmed, this.lookedAtMs.hour) - maxDelayMs);
   }
 }

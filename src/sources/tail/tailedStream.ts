@@ -135,6 +135,7 @@ export class TailedStream {
         if (catchingUp.isDone(events, fresh.length, clockAhead) && !hasBacklog)
           pass.state = 'caughtUp';
         yield fresh.map((event) => this.toTailedEvent(event, this.readUntil));
+        yield* this.forgetExcess(pagesOf, pass, events, clockAhead);
         if (pass.state === 'caughtUp') {
           // Leave any remainder for the next round, so that other streams are not blocked.
           this.isUnconfirmed = true;
@@ -147,6 +148,32 @@ export class TailedStream {
     }
     if (pass.state === 'startMoved') yield* this.pages(source, signal, options);
     else if (this.startup !== 'done') await this.recordEarlierEvents(pagesOf);
+  }
+
+  /**
+   * Keeps to the limit of remembered events. A late event among those that go could never be found afterwards, so
+   * their time is read once more, unless this pass has just read it.
+   */
+  private async *forgetExcess(
+    pagesOf: PagesOf,
+    pass: Pass,
+    page: readonly StoredEvent[],
+    clockAheadMs: number,
+  ): AsyncGenerator<readonly TailedEvent[]> {
+    const { seen } = this;
+    const reachedMs = page.at(-1)?.timestamp;
+    if (reachedMs === undefined) return;
+    const excessEndMs = seen.findExcessEndMs();
+    if (excessEndMs === undefined) return;
+    const range = { from: seen.horizonMs('hour'), to: Math.min(excessEndMs, pass.range.from) };
+    if (range.from < range.to) {
+      for await (const { events } of pagesOf('newer', range)) {
+        const late = sortStoredEvents(seen.takeNew(events, this.clock.nowMs() + clockAheadMs));
+        yield late.map((event) => this.toTailedEvent(event, this.readUntil));
+      }
+    }
+    // What the pass has yet to read would be emitted twice.
+    seen.forgetBefore(Math.min(excessEndMs, reachedMs));
   }
 
   /** Uses up the prefetched events, if there are any, in place of requests. */

@@ -99,6 +99,44 @@ describe('a tail that looks back for late events', () => {
     assert.deepEqual(texts.sort(), ['late', ...times.map((at) => `new ${at}`)].sort());
   });
 
+  describe('in a flood of more events than it remembers @slow', () => {
+    /** Stores 70,000 events within two minutes, and returns their texts. */
+    function flood(fromMs: number): readonly string[] {
+      const events = Array.from({ length: 70_000 }, (_, at) =>
+        event(nowMs + fromMs + Math.floor((at * 12) / 7), `new ${at}`),
+      );
+      for (let part = 0; part < 14; part++) {
+        const some = events.slice(part * 5000, (part + 1) * 5000);
+        const stream = source.streamsByName.get('hsm-a')!;
+        void clock.sleep(some.at(-1)!.timestamp - nowMs).then(() => stream.add(some));
+      }
+      return events.map(({ message }) => message);
+    }
+
+    for (const [way, whyNotLive] of [
+      ['polling', 'Not asked for.'],
+      ['a session that leaves events out', undefined],
+    ] as const) {
+      it(`finds a late event that came before the flood, and repeats none, with ${way}`, async () => {
+        fill(1800, 3000);
+        source.sessions = [() => ({ sent: [], sampled: true })];
+        addAfter(50_000, () => event(clock.nowMs() - 5 * minuteMs, 'late'));
+        const texts = flood(55_000);
+        const received = await runTail(7 * minuteMs, { whyNotLive: () => whyNotLive });
+        assert.deepEqual(textsOf(received).sort(), ['late', ...texts].sort());
+      });
+    }
+
+    it('reads a backlog only once', async () => {
+      const events = Array.from({ length: 90_000 }, (_, at) => event(nowMs - 1 - at, `old ${at}`));
+      const stream = new MemorySource(events, 3000);
+      source.streamsByName.set('hsm-a', stream);
+      const received = await runTail(5000, { sinceMs: () => nowMs - 2 * minuteMs });
+      assert.equal(received.length, 90_000);
+      assert.ok(stream.requestCount <= 33, `${stream.requestCount} requests`);
+    });
+  });
+
   it('reads the last hour once more at its end time', async () => {
     fill(1800);
     addAfter(50_000, () => event(nowMs - 50 * minuteMs, 'late'));
