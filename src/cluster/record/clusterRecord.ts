@@ -3,7 +3,13 @@ import { hsmIdIn } from '../../log/syntax/hsmId';
 import { FormerNames } from '../../log/search/formerNames';
 import type { NamedListing } from '../../log/listings/listing';
 import { ClusterNames } from './names/clusterNames';
-import { findSender, findHsmLogin, findSenderTrace, type CommandSender } from './senders';
+import {
+  findSender,
+  findHsmLogin,
+  findSenderTrace,
+  printedUserId,
+  type CommandSender,
+} from './senders';
 import type { HsmGap, Hsm } from './tables/hsms';
 import type { ConnectionSession } from './tables/connections';
 import type { ReplayBoot } from './replay/replayEvent';
@@ -209,24 +215,32 @@ export class ClusterRecord {
   }
 
   /**
-   * For a deletion without a sender, a copy that has one. There is none if the copies disagree, or if another HSM's
-   * key can only have had the same handle.
+   * For a deletion without a sender, the same command on another HSM that has one. There is none if the copies
+   * disagree, or may have deleted another key with the same handle. Every view takes such a name from here.
    */
   findNamingCopy(deletion: EventRef): EventRef | undefined {
-    const copies = this.tables.copies.copiesOfUnnamed(deletion);
-    if (copies.length === 0 || this.nameAt(deletion) !== undefined) return undefined;
-    const { facts, key, timeUsecs } = this.fieldsOf(deletion);
+    const original = this.tables.copies.originalOf(deletion) ?? deletion;
+    const copies = this.tables.copies.copiesOfUnnamed(original);
+    const isAlone = original === deletion && copies.length === 0;
+    if (isAlone || this.nameAt(deletion) !== undefined) return undefined;
+    const fields = this.fieldsOf(deletion);
+    const { facts, key } = fields;
     if (facts.command !== 'destroy-key' || key === 0) return undefined;
-    const named = copies.filter((copy) => this.nameAt(copy) !== undefined);
+    // If the user of this id were known, the deletion would have a sender.
+    if (printedUserId(fields) !== undefined) return undefined;
+    const named = [original, ...copies].filter((copy) => this.nameAt(copy) !== undefined);
     if (new Set(named.map((copy) => this.nameAt(copy))).size !== 1) return undefined;
-    return this.isLocalHandle(key, timeUsecs) ? undefined : named[0];
+    return this.mayBeLocalHandle(key, this.usecsOf(original)) ? undefined : named[0];
   }
 
-  /** Whether a handle is that of a session key, or was given out while another HSM's key still had it. */
-  private isLocalHandle(handle: ExactNumber, timeUsecs: number): boolean {
+  /**
+   * Whether the log shows a key's creation but not that it is persistent, or its handle was given out while another
+   * HSM's key still had it. Each HSM numbers its session keys on its own.
+   */
+  private mayBeLocalHandle(handle: ExactNumber, timeUsecs: number): boolean {
     const { kind, created, marks } = this.keys.withHandleAt(handle, timeUsecs) ?? {};
-    if (kind === 'session') return true;
     if (created === undefined) return false;
+    if (kind !== 'token') return true;
     const earlier = this.keys.withHandleAt(handle, created.timeUsecs - 1);
     if (earlier?.ended?.event !== created.event) return false;
     return earlier.marks.every(({ hsm }) => hsm !== marks?.[0]?.hsm);

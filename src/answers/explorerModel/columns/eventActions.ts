@@ -197,6 +197,9 @@ export class EventActions {
         if (login !== undefined) this.addDisconnection(login, position);
         return;
       }
+      case 'destroy-key':
+        this.nameDeletion(record, position);
+        return;
       case 'use-key':
         this.joinRow(logIndex, findExportOfStep(log.table, row), position);
         return;
@@ -220,6 +223,17 @@ export class EventActions {
       default:
         return;
     }
+  }
+
+  /** Asks again at each event of the action, because a further copy can name another user. */
+  private nameDeletion(record: ClusterRecord, position: number): void {
+    const { events } = this;
+    const root = position - (events.columns.rootDistance[position] ?? 0);
+    if (events.kindAt(root)?.who !== undefined) return;
+    const deletion = events.refAt(root);
+    const copy = record.findNamingCopy(deletion);
+    if (copy === undefined) events.namingCopies.delete(deletion);
+    else events.namingCopies.set(deletion, copy);
   }
 
   private joinLoginToConnection(

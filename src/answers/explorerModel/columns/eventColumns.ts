@@ -1,4 +1,5 @@
 import { partitionPoint } from '../../../log/collections/binarySearch';
+import { type EventRef, toEventRef } from '../../../cluster/record/recordLog';
 import type { LogRow } from '../../input/namedLog';
 import type { Shape } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
@@ -96,6 +97,8 @@ class Columns {
 export class EventColumns {
   readonly kinds = new EventKinds();
   readonly keyHandles = new KeyHandles();
+  /** `ClusterRecord.findNamingCopy` of the deletions that begin an action. */
+  readonly namingCopies = new Map<EventRef, EventRef>();
   length = 0;
   columns = new Columns(0);
   /** Incremented when events are inserted between others, which invalidates later positions. */
@@ -121,6 +124,10 @@ export class EventColumns {
 
   eventAt(position: number): LogRow {
     return { log: this.columns.logs[position] ?? 0, row: this.columns.rows[position] ?? 0 };
+  }
+
+  refAt(position: number): EventRef {
+    return toEventRef(this.columns.logs[position] ?? 0, this.columns.rows[position] ?? 0);
   }
 
   kindAt(position: number): EventKind | undefined {

@@ -7,7 +7,7 @@ import type { EventColumns } from '../columns/eventColumns';
 import type { EventKind } from '../columns/eventKinds';
 import { FailureReach } from './failureReach';
 import type { MovedEvents } from './gatheredLines';
-import { isPrelude, preferNamedDeletion } from './foldSummary';
+import { isPrelude, preferNamingCopy } from './foldSummary';
 
 /** A longer pause, in µs, starts a new line. */
 const maxPauseUsecs = hourUsecs;
@@ -186,7 +186,7 @@ export class FoldBuilder {
     const { kinds } = this.events.columns;
     let index = start;
     while (index < end - 1 && this.isPrelude[kinds[this.positions[index] ?? 0] ?? 0] === 1) index++;
-    return preferNamedDeletion(this.events, this.positions, index, end);
+    return preferNamingCopy(this.events, this.positions, index, end);
   }
 
   private hasLockout(start: number, end: number): boolean {

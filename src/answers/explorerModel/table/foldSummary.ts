@@ -17,6 +17,7 @@ const countedCommands: readonly (readonly ReplayCommand[])[] = [
 export interface FoldSummary extends InclusiveUsecsRange {
   /** The position of the event that represents the line. */
   readonly representative: number;
+  /** Its kind. A sender that only a copy shows counts as inferred, even if the copy prints it. */
   readonly kind: EventKind;
   /** The commands in that event's action. */
   readonly commands: ReadonlySet<ReplayCommand>;
@@ -47,7 +48,8 @@ export function summariseFold(
   const all = numbers.flatMap((number) => events.kinds.all[number] ?? []);
   const start = side === 'first' ? 0 : edgeOfAction(events, positions, positions.length - 1, -1);
   const end = edgeOfAction(events, positions, start, 1) + 1;
-  const representative = findRepresentative(events, positions, start, end);
+  const lead = findLead(events, positions, start, end);
+  const representative = preferNamingCopy(events, positions, lead, end);
   const isMixed =
     all.some(({ foldClass }) => foldClass !== all[0]?.foldClass) &&
     haveMixedActions(events, positions);
@@ -63,7 +65,7 @@ export function summariseFold(
   const counted = leading ? filterByCommand(events, positions, leading) : positions;
   return {
     representative,
-    kind,
+    kind: representative === positions[lead] ? kind : { ...kind, isInferred: true },
     commands,
     count: to - from,
     actions,
@@ -139,10 +141,10 @@ export function isPrelude({ command, facts }: EventKind): boolean {
 }
 
 /**
- * The position of the event that represents an action: the first that is neither a prelude nor the
- * arrival of a key, which a slow clock can put before the key's creation.
+ * The index of the event that leads an action: the first that is neither a prelude nor the arrival of
+ * a key, which a slow clock can put before the key's creation.
  */
-function findRepresentative(
+function findLead(
   events: EventColumns,
   positions: Uint32Array,
   start: number,
@@ -150,28 +152,23 @@ function findRepresentative(
 ): number {
   for (let index = start; index < end - 1; index++) {
     const kind = events.kindAt(positions[index] ?? 0);
-    if (kind === undefined || (!isPrelude(kind) && kind.command !== 'insert-key'))
-      return preferNamedDeletion(events, positions, index, end);
+    if (kind === undefined || (!isPrelude(kind) && kind.command !== 'insert-key')) return index;
   }
-  return positions[end - 1] ?? 0;
+  return end - 1;
 }
 
-/**
- * The position at `start`, unless that is a deletion without a sender and a later event of its action has one. Only
- * one of the HSMs that delete a key may have the login.
- */
-export function preferNamedDeletion(
+/** The position at `lead`, or else that of a later event of its action from which the record takes its sender. */
+export function preferNamingCopy(
   events: EventColumns,
   positions: Uint32Array,
-  start: number,
+  lead: number,
   end: number,
 ): number {
-  for (let index = start; index < end; index++) {
-    const kind = events.kindAt(positions[index] ?? 0);
-    if (kind?.command !== 'destroy-key') break;
-    if (kind.who !== undefined) return positions[index] ?? 0;
-  }
-  return positions[start] ?? 0;
+  const own = positions[lead] ?? 0;
+  if (events.namingCopies.size === 0 || events.kindAt(own)?.who !== undefined) return own;
+  const copy = events.namingCopies.get(events.refAt(own));
+  if (copy === undefined) return own;
+  return positions.subarray(lead, end).find((position) => events.refAt(position) === copy) ?? own;
 }
 
 /** Whether any two of the actions differ. */
@@ -179,7 +176,8 @@ function haveMixedActions(events: EventColumns, positions: Uint32Array): boolean
   let first: number | undefined;
   for (let start = 0; start < positions.length;) {
     const end = edgeOfAction(events, positions, start, 1) + 1;
-    const alike = events.kindAt(findRepresentative(events, positions, start, end))?.foldClass;
+    const lead = findLead(events, positions, start, end);
+    const alike = events.kindAt(preferNamingCopy(events, positions, lead, end))?.foldClass;
     if (alike !== (first ??= alike)) return true;
     start = end;
   }

@@ -5,6 +5,7 @@ import { partitionPoint } from '../../../log/collections/binarySearch';
 import { secondUsecs } from '../../../log/time/units';
 import type { KeyStoreCall } from '../../../log/trail/keyStoreCall';
 import type { LoggedCluster } from './loggedCluster';
+import { logOf, rowOf } from '../recordLog';
 import type { KeyEntry } from '../tables/keys';
 import type { Change } from '../tables/presence';
 import { creatorOf, firstSeenUsecs } from './listedKeys';
@@ -83,7 +84,7 @@ function pairByTime(
     const from = callsBefore(change.timeUsecs - secondUsecs - maxDelayUsecs);
     const near = calls.slice(from, callsBefore(change.timeUsecs + maxDelayUsecs + 1));
     if (near.length === 0) continue;
-    const { name } = record.senderOf(change.event);
+    const { name } = record.senderAt(logOf(change.event), rowOf(change.event), false);
     if (name !== undefined && !isKmsUser(name)) continue;
     const isSure = name !== undefined && near.length === 1;
     for (const call of near)

@@ -1,5 +1,4 @@
-import type { CommandSender, SenderSource } from '../senders';
-import type { EventRef } from '../recordLog';
+import type { SenderSource } from '../senders';
 import type { Hsm } from '../tables/hsms';
 import type { KeyEntries } from '../tables/keyEntries';
 import type { UserEntry } from '../tables/users';
@@ -12,5 +11,4 @@ export interface LoggedCluster extends SenderSource {
   /** The time of the last event, Unix µs. */
   readonly lastUsecs: number;
   userName(name: string): string;
-  senderOf(event: EventRef): CommandSender;
 }

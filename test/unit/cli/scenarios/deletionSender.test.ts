@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
+import { scriptedRecord, scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { runCommand } from '../fakeIo';
 
 interface Report {
@@ -20,6 +20,12 @@ async function run(script: readonly string[], args: string, rules = {}): Promise
 const audit = async (script: readonly string[], rules?: object): Promise<Report> =>
   JSON.parse(await run(script, 'audit --format json --rules rules.json', rules)) as Report;
 
+/** The senders in the text of `life`, which has the explorer's rows. */
+async function listShownDeleters(script: readonly string[]): Promise<readonly string[]> {
+  const lines = (await run(script, 'life --key 7')).matchAll(/^\S+ \S+ +(\S+) +Deleted/gm);
+  return Array.from(lines, ([, name]) => name!);
+}
+
 async function listDeleters(script: readonly string[]): Promise<readonly (string | null)[]> {
   const { lives } = JSON.parse(await run(script, 'life --key 7 --format json')) as {
     lives: { deletedBy: string | null }[];
@@ -34,10 +40,10 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
 
   it('has its sender in the audit, with the login as evidence and the id that it has without it', async () => {
     const { incidents, keyChanges, evidence } = await audit(script);
-    const [unnamed] = (await audit(deletions)).incidents;
+    const [alone] = (await audit(deletions)).incidents;
     assert.deepEqual(
       incidents.map(({ id, headline }) => [id, headline]),
-      [[unnamed!.id, 'bob deleted key 7']],
+      [[alone!.id, 'bob deleted key 7']],
     );
     assert.equal(keyChanges[0]!.by, 'bob');
     assert.ok(evidence.some(({ text }) => text.includes('CN_LOGIN')));
@@ -56,8 +62,8 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
   });
 
   it('has a sender that only a later logout reveals', async () => {
-    const gap = ['0 a 9.1 BACKUP_BEGIN', '1 a 1.1 -', ...deletions, '200 a 1.1 LOGOUT bob'];
-    assert.deepEqual(await listDeleters(gap), ['bob']);
+    const lines = ['0 a 9.1 BACKUP_BEGIN', '1 a 1.1 -', ...deletions, '200 a 1.1 LOGOUT bob'];
+    assert.deepEqual(await listDeleters(lines), ['bob']);
   });
 
   it('has its sender if it failed', async () => {
@@ -68,20 +74,56 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
     assert.match((await audit([login, '0 b 2.1 -', ...failures])).incidents[0]!.headline, /bob/);
   });
 
-  it('has none if a third HSM names another user', async () => {
-    const third = ['0 c 1.1 LOGIN eve', '102 c 1.1 DESTROY_OBJECT 7'];
-    assert.deepEqual(await listDeleters([...script, ...third]), [null]);
+  const [gap, unnamed, named] = deletions as [string, string, string];
+  for (const [when, lines] of Object.entries({
+    'a third HSM names another user': [
+      ...script,
+      '0 c 1.1 LOGIN eve',
+      '102 c 1.1 DESTROY_OBJECT 7',
+    ],
+    'the first HSM deleted a session key of its own': [
+      login,
+      gap,
+      '99 b 2.1 GENERATE_KEY 7',
+      unnamed,
+      named,
+    ],
+    'the key was created on the later HSM, and never copied': [
+      login,
+      gap,
+      '50 a 1.1 GENERATE_KEY 7',
+      unnamed,
+      named,
+    ],
+    'it prints the id of an unknown user': [login, gap, `${unnamed} | User id : 9`, named],
+  })) {
+    it(`has none in any view if ${when}`, async () => {
+      assert.deepEqual(await listDeleters(lines), [null]);
+      assert.deepEqual(await listShownDeleters(lines), ['-']);
+      assert.doesNotMatch(await run(lines, 'audit --all'), /bob deleted/);
+    });
+  }
+
+  it('has its sender if the key was created in the log and is persistent', async () => {
+    const created = ['50 a 1.1 GENERATE_KEY 7', '50.1 a 1.1 EXTRACT_MASKED_OBJECT_USER 7'];
+    const lines = [login, gap, ...created, unnamed, named];
+    assert.deepEqual(await listDeleters(lines), ['bob']);
+    assert.deepEqual(await listShownDeleters(lines), ['bob*']);
   });
 
-  it('has none if each HSM gave that handle to a key of its own', async () => {
-    const creations = ['10 b 2.1 GENERATE_KEY 7', '20 a 1.1 GENERATE_KEY 7'];
-    const { incidents } = await audit([login, ...creations, ...deletions.slice(1)]);
-    assert.match(incidents[0]!.headline, /^Someone .*deleted key 7/);
+  it('has a sender that is marked as inferred although the copy prints it', async () => {
+    const lines = [`${login} | User id : 4`, gap, unnamed, `${named} | User id : 4`];
+    assert.deepEqual(await listShownDeleters(lines), ['bob*']);
   });
 
-  it('has none if the first HSM deleted a session key of its own', async () => {
-    const own = [login, '0 b 2.1 -', '99 b 2.1 GENERATE_KEY 7', ...deletions.slice(1)];
-    assert.deepEqual(await listDeleters(own), [null]);
+  it('has its sender if it comes first only because the clock of its HSM is slow', async () => {
+    const logins = [10, 20, 30, 40, 50].flatMap((second) => [
+      `${second + 0.5} a ${second}.1 LOGIN eve`,
+      `${second} b ${second}.1 LOGIN eve`,
+    ]);
+    const lines = [login, gap, ...logins, '100.2 a 1.1 DESTROY_OBJECT 7', unnamed];
+    assert.equal(scriptedRecord(...lines).originalOf(0, 6), undefined);
+    assert.deepEqual(await listShownDeleters(lines), ['bob*']);
   });
 
   /** The later HSM's log has only the first of the deletions. */

@@ -43,6 +43,17 @@ function pairedHandles(...calls: readonly object[]): readonly (number | bigint |
 }
 
 describe('the CloudTrail calls of AWS KMS', () => {
+  it('label no key by a sender that only the copy of its deletion shows', () => {
+    const copied = scriptedRecord(
+      '1 a 1.1 LOGIN kmsuser',
+      '1 b 2.1 -',
+      '400 b 2.1 DESTROY_OBJECT 8',
+      '401 a 1.1 DESTROY_OBJECT 8',
+    );
+    const trail = JSON.stringify({ Records: [deleteKeyCall(1, 400)] });
+    assert.deepEqual(new ClusterNames(copied, namedListings({ trail })).findByLabel(kmsArn(1)), []);
+  });
+
   it('label the one key that kmsuser created or deleted at that time', () => {
     assert.deepEqual(
       pairedHandles(createKeyCall(1, 100), createKeyCall(1, 100), deleteKeyCall(2, 401)),
