@@ -11,8 +11,9 @@ export function momentOption(about: () => string): CliOption {
   return { value: 'TIME', about };
 }
 
-/** Formats Unix µs as UTC or local time. */
+/** Formats Unix µs as UTC or local time. If no event of a log has a time, its moments are infinite. */
 export function formatMoment(usecs: number, isLocal = false): string {
+  if (!Number.isFinite(usecs)) return '-';
   const local = isLocal ? formatLocalIso(usecs) : undefined;
   return local ?? isoMicroseconds(usecs) ?? String(usecs);
 }

@@ -106,6 +106,8 @@ export function* findBackgroundWork(
       for (const { event } of rows) reported.add(event);
     if (joins === 'none' || !isSerious(level)) continue;
     const start = findingStartUsecs(finding);
+    // No event of the log has a time.
+    if (!Number.isFinite(start)) continue;
     const end = joins === 'start' || isState(finding) ? start : endUsecsOf(rows);
     for (let at = dayOf(start - dayUsecs); at <= dayOf(end + dayUsecs); at++) days.add(at);
   }

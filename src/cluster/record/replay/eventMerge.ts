@@ -37,11 +37,21 @@ class Cursor implements ReplayEvent {
     this.timeUsecs = boot.timeUsecs;
     this.next();
     // A log may be cut within its first event, and then there is no earlier time to use instead.
-    const { table, row } = this.fields;
-    for (let next = row + 1; Number.isNaN(this.timeUsecs) && next < this.end; next++)
-      this.timeUsecs = table.timeUsecs(next);
+    if (Number.isNaN(this.timeUsecs)) this.timeUsecs = this.findFirstTime();
     if (!Number.isNaN(this.timeUsecs)) this.sortTime = this.timeUsecs - boot.aheadUsecs;
     this.lookAhead();
+  }
+
+  /** NaN if none of the boot's events has a time. */
+  private findFirstTime(): number {
+    const { logs, firsts, ends } = this.rows;
+    for (let run = 0; run < logs.length; run++) {
+      for (let row = firsts.at(run); row < ends.at(run); row++) {
+        const timeUsecs = this.logs[logs.at(run)]?.table.timeUsecs(row) ?? NaN;
+        if (!Number.isNaN(timeUsecs)) return timeUsecs;
+      }
+    }
+    return NaN;
   }
 
   isBefore(other: Cursor): boolean {
@@ -133,14 +143,19 @@ export function* visitInOrder(
   return last.usecs;
 }
 
-/** An event that was cut before its reboot counter is a boot of its own. It takes the first time of its HSM. */
+/**
+ * An event that was cut before its reboot counter is a boot of its own. It takes the first time of its HSM, or else
+ * that of the cluster.
+ */
 function fillFirstTimes(cursors: readonly Cursor[]): void {
   const firsts = new Map<ReplayBoot['hsmEntry'], number>();
   for (const { boot, timeUsecs } of cursors) {
     if (timeUsecs < (firsts.get(boot.hsmEntry) ?? Infinity)) firsts.set(boot.hsmEntry, timeUsecs);
   }
+  const earliest = firsts.size === 0 ? NaN : Math.min(...firsts.values());
   for (const cursor of cursors) {
-    if (Number.isNaN(cursor.timeUsecs)) cursor.timeUsecs = firsts.get(cursor.boot.hsmEntry) ?? NaN;
+    if (Number.isNaN(cursor.timeUsecs))
+      cursor.timeUsecs = firsts.get(cursor.boot.hsmEntry) ?? earliest;
   }
 }
 

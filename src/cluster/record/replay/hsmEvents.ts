@@ -1,5 +1,6 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { dayUsecs } from '../../../log/time/units';
+import { logOf } from '../recordLog';
 import { copyDelayUsecs } from '../tables/copies';
 import type { HsmEntry, Backup, HsmTransition } from '../tables/hsms';
 import type { RecordTables } from '../tables/recordTables';
@@ -50,12 +51,14 @@ export class HsmEvents {
       boot.previousEvent = event.ref;
       boot.timeUsecs = timeUsecs;
     }
-    hsm.addEvent(event, this.tables.logins.all.length);
+    // A time that is borrowed from another HSM must not become the start of a silence.
+    const hasOwnTime = !Number.isNaN(event.printedUsecs) || Number.isFinite(hsm.firstUsecs);
+    if (hasOwnTime) hsm.addEvent(event, this.tables.logins.all.length);
     this.tables.users.check(hsm, event);
   }
 
   private beginBoot(event: ReplayEvent, sequence: number): void {
-    const { boot, timeUsecs } = event;
+    const { boot, timeUsecs, ref } = event;
     const { command } = event.fields.facts;
     const { hsmEntry: hsm } = boot;
     const before = this.currentBoots.get(hsm);
@@ -65,9 +68,11 @@ export class HsmEvents {
       before.isCurrent = false;
       this.stopBoot(before, event);
       // A log may be cut within its first event, after the reboot counter.
-      const wasCut = before.rebootCounter === undefined && sequence !== 0;
+      // A later event that has lost its time as well is replayed first, too.
+      const isLater = logOf(before.previousEvent) === logOf(ref) && before.previousEvent > ref;
+      const wasCut = before.rebootCounter === undefined && (sequence !== 0 || isLater);
       if (before.renumbered?.boot === boot) {
-        hsm.renumbered.push({ ref: event.ref, timeUsecs });
+        hsm.renumbered.push({ ref, timeUsecs });
         boot.sequence = sequence - 1;
       } else if (boot.isOneHsm && before.isOneHsm && !wasCut) {
         hsm.restartsUsecs.push(timeUsecs);
