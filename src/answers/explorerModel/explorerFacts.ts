@@ -1,3 +1,4 @@
+import type { HsmList } from '../../cluster/findings/activity/hsmList';
 import { getOrAdd, groupBy } from '../../log/collections/maps';
 import { lastNotAbove } from '../../log/collections/binarySearch';
 import type { EventColumn } from '../../log/export/decodedColumns';
@@ -41,6 +42,8 @@ export interface ExplorerState extends LoadProgress {
   readonly isCheckDelayed?: boolean;
   /** The ids of the HSMs that CloudHSM lists for the cluster, once it has answered. */
   readonly currentHsms?: readonly string[] | undefined;
+  /** The same for the rules, but only if CloudHSM has the cluster. */
+  readonly hsmList?: HsmList | undefined;
   /** Whether the rows were read so long ago that they say nothing about the present. */
   readonly isOld?: boolean;
   /** Extra columns after the built-in ones. */

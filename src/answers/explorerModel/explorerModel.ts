@@ -309,10 +309,11 @@ export class ExplorerModel {
     if (set === undefined || set.refusal !== undefined) return undefined;
     const cachedUntilMs = set.logs[0]?.cachedUntilMs;
     const unreadFromUsecs = cachedUntilMs && msToUsecs(cachedUntilMs);
-    const { unread = [] } = this.facts.state;
+    const { unread = [], hsmList } = this.facts.state;
     const isPart = unreadFromUsecs === undefined && unread.length > 0;
     const isCurrent = findLogsEnd(this.facts) === 'now';
-    return yield* auditLogs(set, rules, { isPart, unread, unreadFromUsecs, isCurrent, safety });
+    const options = { isPart, unread, unreadFromUsecs, isCurrent, safety, hsmList };
+    return yield* auditLogs(set, rules, options);
   }
 
   /** Applies new facts, clears the caches and repeats the search. */

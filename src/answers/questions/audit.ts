@@ -5,13 +5,14 @@ import {
   observeCheckpointTest,
 } from '../../cluster/checkpoints/checkpointTest';
 import type { Fault } from '../../cluster/findings/activity/faults';
+import { hasOpenSilence } from '../../cluster/findings/detect/events/silentHsms';
 import { buildVerdict } from '../../cluster/findings/findings';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { narrowVerdict, type Verdict, type VerdictScope } from '../../cluster/findings/verdict';
 import { hasKmsUser } from '../../cluster/record/names/keyStorePairs';
 import { TextBytes } from '../../log/scan/logBytes';
 import type { Search } from '../../log/search/search';
-import { atOnce, type Steps } from '../../log/collections/slices';
+import { atOnce, type StepRunner, type Steps } from '../../log/collections/slices';
 import { RowKind } from '../../log/table/eventTable';
 import { createRawPart } from '../../log/table/logPart';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
@@ -77,6 +78,23 @@ export function* auditLogs(
   };
   const verdict = yield* buildVerdict(record, rules, scope);
   return yield* filterVerdict(set, verdict, where);
+}
+
+/** Like `auditLogs`. If an HSM of a log group is still silent, it asks AWS whether that HSM exists, and audits again. */
+export async function auditWithHsmList(
+  set: LogSet,
+  rules: RuleSet,
+  options: AuditOptions,
+  run: StepRunner,
+): Promise<Verdict> {
+  const task = l10n.t('Applying the rules');
+  const verdict = await run(auditLogs(set, rules, options), task);
+  const { listHsms } = options.safety ?? {};
+  if (listHsms === undefined || !(await run(hasOpenSilence(verdict.context), task))) return verdict;
+  const hsmList = await listHsms();
+  return hsmList === undefined
+    ? verdict
+    : run(auditLogs(set, rules, { ...options, hsmList }), task);
 }
 
 /** The faults that were found in reading some logs. The replay adds those of single events. */

@@ -2,12 +2,12 @@
 import * as l10n from '@vscode/l10n';
 import { clustersOf } from '../../answers/input/namedLog';
 import { noteText } from '../../answers/input/note';
-import { fetchLogSafety, auditLogs } from '../../answers/questions/audit';
+import { fetchLogSafety, auditWithHsmList } from '../../answers/questions/audit';
 import type { RuleSet } from '../../cluster/findings/rules/rule';
 import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
 import type { InputProblems } from '../input/inputProblems';
 import { type Io, printNote } from '../io';
-import { runWithStatus, statusRunner } from '../terminal/progress';
+import { statusRunner } from '../terminal/progress';
 import { clusterOptions, readCluster, validateReading } from '../input/readCluster';
 import { periodOptions, resolvePeriod } from '../input/periodOptions';
 import { diagnoseWhere, resolveSearch } from '../options/whereOption';
@@ -74,13 +74,9 @@ export async function auditCluster(
     diagnoseWhere(set, where && limitToPeriod(where, period), io);
     const checkpoint = await verifying.tester?.result(problems, statusRunner(io), now);
     const safety = await fetchLogSafety(set);
-    const steps = auditLogs(set, rules, { ...period, where, checkpoint, safety });
-    return {
-      set,
-      checkpoint,
-      safety,
-      verdict: runWithStatus(steps, l10n.t('Applying the rules'), io),
-    };
+    const options = { ...period, where, checkpoint, safety };
+    const verdict = await auditWithHsmList(set, rules, options, statusRunner(io));
+    return { set, checkpoint, safety, verdict };
   } catch (error) {
     problems.reportChangedFile(error);
     return problems.exitCode;

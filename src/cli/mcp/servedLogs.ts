@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { LogSet } from '../../answers/logSet/logSet';
 import { type Note, noteText } from '../../answers/input/note';
-import { fetchLogSafety, auditLogs } from '../../answers/questions/audit';
+import { fetchLogSafety, auditWithHsmList } from '../../answers/questions/audit';
 import type { Verdict } from '../../cluster/findings/verdict';
 import { noSearch, limitToPeriod, type Search } from '../../log/search/search';
 import { allTimes, overlapsLog } from '../../log/search/searchTimes';
@@ -138,7 +138,7 @@ export class ServedLogs {
       const { from, to } = overlapsLog(searched, set.times) ? searched : (period ?? allTimes);
       const safety = await asked();
       if (judged?.from !== from || judged.to !== to)
-        judged = atOnce(auditLogs(set, rules, { from, to, safety }));
+        judged = await auditWithHsmList(set, rules, { from, to, safety }, atOnce);
       return judged;
     };
     return (this.last = { set, period, verdict, client, notes: notes.all, timeMs, version });

@@ -52,6 +52,7 @@ export function* buildVerdict(
   const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
   facts.unreadFromUsecs = unreadFromUsecs;
   facts.unread = new UnreadTimes(scope.unread);
+  facts.hsmList = scope.hsmList;
   facts.faults = [...(scope.faults ?? []), ...(yield* findEventFaults(record))];
   const observed = [...(scope.observed ?? []), ...observeListings(facts)];
   const hasInput = ({ id, method }: Rule): boolean =>

@@ -5,6 +5,7 @@ import type { EventRef } from '../record/recordLog';
 import type { AuditContext } from './activity/auditContext';
 import type { Fault, FaultKind } from './activity/faults';
 import type { ActivityHistory } from './activity/history';
+import type { HsmList } from './activity/hsmList';
 import type { RecordFacts } from './activity/recordFacts';
 import type { Routine } from './activity/routine';
 import type { Assumption } from './detect/assumptions/assumptions';
@@ -39,6 +40,8 @@ export interface VerdictScope {
   readonly unreadFromUsecs?: number | undefined;
   /** Whether the logs reach up to the present. By default, only those with a `readAtUsecs` do. */
   readonly isCurrent?: boolean | undefined;
+  /** Tells an HSM that no longer exists from one that is silent. It changes no id and no level. */
+  readonly hsmList?: HsmList | undefined;
   /** What was seen outside the events. */
   readonly observed?: readonly SourceCheck[] | undefined;
 }

@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { isoTime } from '../../log/time/moments';
-import { dayMs } from '../../log/time/units';
+import { dayMs, msToUsecs } from '../../log/time/units';
 import { clusterCallNames, shareCallNames } from '../../log/trail/clusterChange';
 import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
 import {
@@ -45,6 +45,8 @@ export interface GroupSafety {
   readonly clusterCalls: CallResult<readonly TrailEvent[]>;
   /** Calls of AWS KMS on the keys in this cluster; undefined if they were not asked for. */
   readonly keyStore?: CallResult<readonly TrailEvent[]> | undefined;
+  /** Asks CloudHSM for the cluster's HSMs, at most once. Undefined if that fails, or it has no such cluster. */
+  readonly listHsms?: () => Promise<{ ids: readonly string[]; readAtUsecs: number } | undefined>;
 }
 
 /** The history has the calls on all log groups of a region, 50 to a page and two pages a second. */
@@ -85,8 +87,10 @@ export async function readGroupSafety(
   // Otherwise a missing permission would hide a deleted cluster, or a copy that was cut off.
   const mayBeGone =
     clusterCalls.isOwnerUnchecked && !areEventsArriving(streams.value, health.nowMs());
+  let hsmList: ReturnType<typeof readHsmList> | undefined;
   return {
     logGroup,
+    listHsms: () => (hsmList ??= readHsmList(cluster, health, signal)),
     settings,
     streams,
     historyFromMs: health.nowMs() - trailDays * dayMs,
@@ -124,6 +128,16 @@ export function hasUnreadParts(safety: GroupSafety): boolean {
     keyStore,
   ];
   return parts.some((part) => part?.unread !== undefined);
+}
+
+async function readHsmList(
+  cluster: Cluster,
+  health: HealthSource,
+  signal: AbortSignal | undefined,
+) {
+  const readAtUsecs = msToUsecs(health.nowMs());
+  const { value } = await tryCall(health.facts(cluster, signal), undefined);
+  return value && { ids: value.hsms.map(({ id }) => id), readAtUsecs };
 }
 
 function areEventsArriving(streams: readonly LogStream[], nowMs: number): boolean {

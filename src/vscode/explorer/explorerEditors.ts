@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { msToUsecs } from '../../log/time/units';
 import { getOrAdd } from '../../log/collections/maps';
 import type { HoldRequest, HeldLogs } from '../decodedText/decodedDocuments';
 import { parseExplorerUri, explorerUri } from '../addresses/explorerAddress';
@@ -257,10 +258,11 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
 
   /** Asks CloudHSM which HSMs still exist, as the sidebar does. The tab works without an answer. */
   private async listHsms(tab: ExplorerTab): Promise<void> {
-    const { listHsms, loading } = tab.document.source;
+    const { listHsms, loading, nowMs } = tab.document.source;
     if (listHsms === undefined || loading.isSuspended) return;
+    const readAtUsecs = msToUsecs(nowMs());
     const hsms = await listHsms(tab.closed);
-    tab.setCurrentHsms(hsms?.map(({ id }) => id) ?? []);
+    tab.setCurrentHsms(hsms && { ids: hsms.map(({ id }) => id), readAtUsecs });
   }
 
   /** Finds a tab by URI, preferring the given column. */

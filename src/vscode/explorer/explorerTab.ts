@@ -89,6 +89,7 @@ export class ExplorerTab implements vscode.Disposable {
   /** The link that has replaced the search, until the page is told. */
   private followed: FollowedLink | undefined;
   private currentHsms: readonly string[] | undefined;
+  private hsmList: ExplorerState['hsmList'];
   private shownNameTag: string | undefined;
   private loadAbort = new AbortController();
   private debounce: NodeJS.Timeout | undefined;
@@ -119,6 +120,7 @@ export class ExplorerTab implements vscode.Disposable {
       arrivals: live.arrivals,
       isOld: this.clock.isOld,
       currentHsms: this.currentHsms,
+      hsmList: this.hsmList,
       columns: addedColumns(host.columns.value),
     });
     this.loading = loading;
@@ -312,10 +314,15 @@ export class ExplorerTab implements vscode.Disposable {
     );
   }
 
-  /** Sets which HSMs still exist. The timeline ends the lanes of the others at their last events. */
-  setCurrentHsms(ids: readonly string[]): void {
-    this.currentHsms = ids;
+  /**
+   * Sets which HSMs still exist. The timeline ends the lanes of the others at their last events.
+   * @param list undefined if CloudHSM has no such cluster
+   */
+  setCurrentHsms(list: ExplorerState['hsmList']): void {
+    this.currentHsms = list?.ids ?? [];
+    this.hsmList = list;
     this.scheduler.search(this.searchText);
+    if (list !== undefined) this.scheduler.recheckRules();
   }
 
   /** Runs the item that the user chose in a row's context menu. */

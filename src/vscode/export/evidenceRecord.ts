@@ -6,7 +6,7 @@ import { isoMicroseconds } from '../../log/time/moments';
 import type { UsecsRange } from '../../log/time/units';
 import type { EvidenceGap, EvidenceSource } from './manifest';
 import { formatHex } from '../../log/text/exactNumber';
-import { type AuditOptions, auditLogs } from '../../answers/questions/audit';
+import { type AuditOptions, auditWithHsmList } from '../../answers/questions/audit';
 import { generateReportBytes, type ReportOptions } from '../../answers/questions/report';
 import type { StepRunner, Steps } from '../../log/collections/slices';
 import { type LogSet, listUnreadReasons } from '../../answers/logSet/logSet';
@@ -81,7 +81,7 @@ export async function renderEvidenceReport(
     ];
     return { name: file, events, bytes, sha256, unread };
   });
-  const verdict = await run(auditLogs(set, rules, { ...period, safety }), '');
+  const verdict = await auditWithHsmList(set, rules, { ...period, safety }, run);
   const nameOf = (log: number): string | null => sources[log]?.file ?? null;
   return generateReportBytes(set, { ...options, verdict, format: 'html', nameOf, files }, run);
 }

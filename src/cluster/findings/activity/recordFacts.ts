@@ -22,6 +22,7 @@ import { UnreadTimes } from '../../unreadTimes';
 import { AuditedEvents } from './auditedEvents';
 import type { Delivery } from './delivery';
 import type { Fault } from './faults';
+import type { HsmList } from './hsmList';
 import type { MentionedKey } from './keyWording';
 import { SenderIds } from './senders';
 import { RefusedLogins, type WrongPasswords } from './refusedLogins';
@@ -75,6 +76,8 @@ export class RecordFacts {
   unreadFromUsecs = Infinity;
   /** See `VerdictScope.unread`. */
   unread = new UnreadTimes();
+  /** See `VerdictScope.hsmList`. */
+  hsmList: HsmList | undefined;
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
   readonly expiredUntilUsecs: number;
   /** Maps each failed command or refused login to its events on all HSMs. */

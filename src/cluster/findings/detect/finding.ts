@@ -63,6 +63,8 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly beganUsecs?: number | undefined;
   /** Whether it was still failing at the end of the period, which makes it high. */
   readonly isOngoing?: boolean | undefined;
+  /** Whether it can never end, although it is not ongoing. Like an ongoing one, it is no mere repeat. */
+  readonly isFinal?: boolean | undefined;
   /** Whether it describes the circumstances of an incident, rather than what was done to keys and users. */
   readonly isCircumstantial?: boolean | undefined;
   /** For a finding about input that could not be audited. */

@@ -72,7 +72,8 @@ function foldHabit(findings: readonly Finding[], context: AuditContext): readonl
   let peak = sizeOf(first);
   for (const [at, finding] of later.entries()) {
     const isLarger = sizeOf(finding) >= largerFactor * peak && !isUsualLater(finding, at);
-    (finding.isOngoing === true || isLarger ? kept : repeats).push(finding);
+    const isUnended = finding.isOngoing === true || finding.isFinal === true;
+    (isUnended || isLarger ? kept : repeats).push(finding);
     peak = Math.max(peak, sizeOf(finding));
   }
   if (repeats.length === 0) return findings;

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { clustersOf } from '../../../answers/input/namedLog';
-import { auditLogs } from '../../../answers/questions/audit';
+import { auditWithHsmList } from '../../../answers/questions/audit';
 import { checkpointLogSet } from '../../../answers/questions/checkpoint';
 import { generateReportBytes, type ReportOptions } from '../../../answers/questions/report';
 import { allTimes } from '../../../log/search/searchTimes';
@@ -52,7 +52,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Log
       const run: StepRunner = (steps) => inSlices(steps, hostSlicing, signal);
       const safety = await readSourceSafety(context, sources, set, signal);
       const options: ReportOptions = {
-        verdict: await run(auditLogs(set, rules, { ...period, checkpoint, safety }), ''),
+        verdict: await auditWithHsmList(set, rules, { ...period, checkpoint, safety }, run),
         format: 'html',
         nameOf: (log) => fileNameOf(sources[log]),
         paths: sources.map((source) => fileNameOf(source) && source.fsPath),

@@ -8,9 +8,11 @@ import { groupBy } from '../../../../log/collections/maps';
 import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
+import { isListed } from '../../activity/hsmList';
 import type { FactRow } from '../../activity/tables/factRow';
-import { type Wording, formatDoer, nameHsm } from '../../activity/wording';
-import { formatLength } from '../../../phrases';
+import { type Wording, describeClause, formatDoer, nameHsm } from '../../activity/wording';
+import { formatLength, joinSentences } from '../../../phrases';
+import { guidanceOf } from '../../rules/ruleWording';
 import {
   byTime,
   endUsecsOf,
@@ -31,27 +33,42 @@ interface Silence extends Detection<SilenceRow> {
   readonly isOpen: boolean;
 }
 
-/** @param successor an HSM that joined soon after a silence began that still lasts */
-function describeSilence(
-  hsm: string,
-  rows: readonly SilenceRow[],
-  isOpen: boolean,
-  successor: Hsm | undefined,
-): Wording {
+function describeSilence(hsm: string, rows: readonly SilenceRow[], isOpen: boolean): Wording {
   const name = formatDoer(nameHsm(hsm), true);
   const length = formatLength(lengthOf(rows));
   const headline = isOpen
     ? l10n.t('{0} has been silent for {1}', name, length)
     : l10n.t('{0} was silent for {1}', name, length);
-  const sentence = l10n.t('{0}, while the other HSMs kept logging.', headline);
-  if (successor === undefined) return { headline, sentence };
+  return { headline, sentence: l10n.t('{0}, while the other HSMs kept logging.', headline) };
+}
+
+function describeRemoval(hsm: string): Wording {
+  const action = l10n.t('no longer exists, and its log may be cut off');
+  const guidance = {
+    advice: l10n.t(
+      'Find out when and why the HSM was deleted. If that was long after its last event, commands may be missing from its log.',
+    ),
+    innocent: l10n.t('An HSM that AWS replaced or that was deleted as planned.'),
+  };
+  return { ...describeClause(nameHsm(hsm), action), guidance };
+}
+
+function addPossibleDeletion(wording: Wording, context: AuditContext): Wording {
+  const rule = context.rule('hsm-silent');
+  const deleted = l10n.t('An HSM that was deleted.');
+  const innocent = joinSentences(rule && guidanceOf(rule).innocent, deleted);
+  return { ...wording, guidance: { innocent } };
+}
+
+/** @param successor an HSM that joined soon after a silence began that still lasts */
+function addSuccessor(wording: Wording, rows: readonly SilenceRow[], successor: Hsm): Wording {
   const later = formatLength(successor.firstUsecs - startUsecsOf(rows.slice(-1)));
   const joined = l10n.t(
     '{0} joined {1} after its last event, and may have replaced it.',
     formatDoer(nameHsm(successor.name), true),
     later,
   );
-  return { headline, sentence: `${sentence} ${joined}` };
+  return { ...wording, sentence: `${wording.sentence} ${joined}` };
 }
 
 /** Clients log in to every HSM, so the logins on the others show what a silent one has missed. */
@@ -71,6 +88,13 @@ export const stillSilentHsms: Detector<SilenceRow> = {
     for (const one of yield* context.shared(findHsmSilences)) if (one.isOpen) yield one;
   },
 };
+
+/** Whether AWS's list of HSMs could change what the audit says. */
+export function* hasOpenSilence(context: AuditContext): Steps<boolean> {
+  if (context.rule('hsm-silent') === undefined || context.facts.record.hsms.length < 2)
+    return false;
+  return (yield* context.shared(findHsmSilences)).some(({ isOpen }) => isOpen);
+}
 
 export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[]> {
   const { facts, thresholds } = context;
@@ -141,6 +165,9 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
           firstUsecs < timeUsecs + dayUsecs &&
           firstUsecs <= endUsecs,
       );
+      // An HSM that logged again after the audited period was there during this silence.
+      const exists = !isOpen || timeUsecs < member.lastUsecs || isListed(member, facts.hsmList);
+      const isUnreplaced = isOpen && successor === undefined;
       found.push({
         rule: 'hsm-silent',
         question: 'stopped',
@@ -151,11 +178,18 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
         measure: { unit: 'logins', measured, limit: thresholds.silenceLogins },
         size: lengthOf(own),
         isOpen,
-        isOngoing: isOpen && successor === undefined,
-        describe: (some) => describeSilence(hsm, some, isOpen, successor),
+        isOngoing: isUnreplaced && exists !== false,
+        isFinal: isUnreplaced && exists === false,
+        describe(some) {
+          const base = exists === false ? describeRemoval(hsm) : describeSilence(hsm, some, isOpen);
+          const wording = exists === undefined ? addPossibleDeletion(base, context) : base;
+          return successor === undefined ? wording : addSuccessor(wording, some, successor);
+        },
         why: () =>
           l10n.t(
-            'The other HSMs logged {0} logins in that time, and no end marker says that this one was deleted.',
+            exists === false
+              ? 'AWS does not list it in the cluster, and its log has no end marker. The other HSMs logged {0} logins while it logged nothing.'
+              : 'The other HSMs logged {0} logins in that time, and no end marker says that this one was deleted.',
             facts.unread.atLeast(formatInteger(measured), startUsecsOf(own), endUsecsOf(own)),
           ),
       });

@@ -20,7 +20,7 @@ import { contextOfLogs, atSecond, secondOf, type Scope } from './contexts';
 /** In any order. A line such as `100 a RESTART` restarts an HSM before its next event. */
 export type Script = readonly (string | readonly string[])[];
 
-export interface ScriptScope extends Scope, Pick<VerdictScope, 'observed'> {
+export interface ScriptScope extends Scope, Pick<VerdictScope, 'observed' | 'hsmList'> {
   /** Puts all HSMs into one log, in which they cannot be told apart. */
   readonly isMixed?: boolean;
   /** Puts all HSMs into one log in time order, from which they are guessed by their session handles. */

@@ -269,3 +269,29 @@ describe('a silence during which events may have expired before they were read',
     ],
   );
 });
+
+describe('a silence of an HSM that AWS does not list', () => {
+  const listedAt = (second: number): ScriptScope => ({
+    hsmList: { ids: [hsmIdOf('a')], readAtUsecs: atSecond(second) },
+  });
+
+  it('is still ongoing if the list is older than the HSM’s last event', () => {
+    const isOngoing = (second: number) =>
+      findingsOf('hsm-silent', auditScript(silenceStart, listedAt(second)))[0]?.isOngoing;
+    assert.deepEqual([isOngoing(50), isOngoing(6000)], [true, false]);
+  });
+
+  it('keeps its incident and its level if the HSM was often silent before', () => {
+    const script = [0, 3, 6, 9, 12, 15].flatMap((day) => [
+      onEach('ab', day * daySeconds),
+      ...(day < 15 ? [onEach('ab', day * daySeconds + 7300)] : []),
+      logins(...[1000, 3000, 5000].map((second) => day * daySeconds + second)),
+    ]);
+    const grades = (scope?: ScriptScope) =>
+      findingsOf('hsm-silent', auditScript(script, scope))
+        .map(({ level, timeUsecs, plain }) => `${secondOf(timeUsecs)} ${level} ${plain.incident}`)
+        .sort();
+    assert.match(grades().join(), / low /);
+    assert.deepEqual(grades(listedAt(16 * daySeconds)), grades());
+  });
+});
