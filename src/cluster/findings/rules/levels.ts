@@ -16,7 +16,7 @@ const lowerings = {
   'unseen-hsm': ['low', 'The key may be a copy from an HSM whose log is absent.'],
   // `--fail-on` ignores this reason.
   excerpt: ['low', 'The HSMs are only guessed, so the log may be an excerpt.'],
-  harmless: ['medium', 'No key left or was destroyed, and no one lost control.'],
+  harmless: ['medium', 'No persistent key was exported or destroyed, and no one lost control.'],
   several: ['medium', 'The refusals were spread out, or too few for a higher level.'],
   habit: ['medium', 'It has become routine, but is too harmful to be dismissed.'],
   over: ['medium', 'The failure has ended.'],
