@@ -1,5 +1,6 @@
 import { headLength, detectContainer } from '../../log/containers/containers';
 import { ByteText } from '../../log/syntax/byteText';
+import { withoutFreeText } from '../../log/syntax/freeText';
 import { hasBareReturns } from '../../log/containers/text/bareReturns';
 import { findLastSplitPoint } from '../../log/scan/splitPoints';
 import { MemoryBytes } from '../../log/scan/logBytes';
@@ -20,7 +21,8 @@ export function isRawLogFile(head: Uint8Array, indexed?: () => EventTable | unde
   if (name !== 'utf-8') return false;
   const text = head.subarray(mark);
   const first = String.fromCharCode(text.find((byte) => byte > 0x20) ?? 0);
-  if (first === 'T' && isFlawless(indexed?.() ?? indexWholeEvents(text, head.length < headLength)))
+  const mayBeFlawless = first === 'T' && !hasColourCodes(text);
+  if (mayBeFlawless && isFlawless(indexed?.() ?? indexWholeEvents(text, head.length < headLength)))
     return true;
   const begin = new ByteText(text).text;
   return (
@@ -28,6 +30,13 @@ export function isRawLogFile(head: Uint8Array, indexed?: () => EventTable | unde
     detectContainer(begin)?.name === 'raw' &&
     hasBareReturns(head, true) !== true
   );
+}
+
+const escape = 0x1b;
+
+/** The scanner takes a tool's colour codes for a part of an opcode or a response, and skips a coloured handle. */
+function hasColourCodes(head: Uint8Array): boolean {
+  return head.includes(escape) && withoutFreeText(new ByteText(head).text).includes('\u001b');
 }
 
 /** Indexes the head, except for a last event that may be incomplete. */

@@ -11,8 +11,6 @@ const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; 
 /** A match highlighted by `grep --color`. */
 const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // oxlint-disable-line no-control-regex -- ESC is intended
 
-/** Lines sampled for detection. */
-const maxLines = 400;
 /** A grep pattern matches only a few distinct words in names. */
 const maxWords = 16;
 
@@ -76,7 +74,7 @@ function isColouredJson(text: string): boolean {
 }
 
 function hasColouredLines(text: string): boolean {
-  return text.split('\n', maxLines).some(isColouredLine);
+  return text.split('\n').some(isColouredLine);
 }
 
 /** Whether a line has colour codes outside free-text values. */

@@ -1,0 +1,28 @@
+import { terminalCodes } from '../text/printable';
+import { fieldLabels, labelPattern } from './labels';
+
+/** Several times the longest user name, and less than the distance to the next event's. */
+const maxNameLength = 128;
+
+/** A name and its label. It may hold line ends and labels, so it ends only at the last type that can be its own. */
+const userName = new RegExp(
+  String.raw`((?:Target )?User) Name[ \t]*:(?:[^]{0,${maxNameLength}}(?=(?<!Target )\1 Type[ \t]*:)|[^\r\n]*)`,
+  'g',
+);
+
+const textLabels = labelPattern(fieldLabels.filter(({ form }) => form === 'text'));
+/** An event that has lost its line ends has the next label on the same line. */
+const textField = new RegExp(
+  String.raw`(?:${textLabels})[ \t]*:(?:(?!(?:${labelPattern(fieldLabels)})[ \t]*:)[^\r\n])*`,
+  'g',
+);
+
+/**
+ * The start of a log without its user names, and without colour codes in other free text. Whoever tries to
+ * log in chooses the name, so only the rest shows what a tool has done to the log.
+ */
+export function withoutFreeText(head: string): string {
+  const rest = head.replace(userName, '');
+  if (!rest.includes('\u001b')) return rest;
+  return rest.replace(textField, (field) => field.replace(terminalCodes, ''));
+}
