@@ -1,6 +1,7 @@
-import { detectWrappingContainer } from '../../log/containers/containers';
+import { detectWrappingContainer, headLength } from '../../log/containers/containers';
 import { awsCliYaml } from '../../log/containers/text/awsCliYaml';
 import { eventClue } from '../../log/embedded/eventClue';
+import { withoutFreeText } from '../../log/syntax/freeText';
 import { AuditLog } from '../../log/table/auditLog';
 import { looksLikeAuditLog } from '../../log/table/looksLikeAuditLog';
 import { unwrapDocument } from './unwrappedText';
@@ -21,7 +22,7 @@ const documents: readonly (string | undefined)[] = [
 export function isRawLogText(text: string): boolean {
   return (
     looksLikeAuditLog(text.slice(0, rawHeadLength)) &&
-    !documents.includes(detectWrappingContainer(text)?.name)
+    !documents.includes(detectWrappingContainer(withoutFreeText(text.slice(0, headLength)))?.name)
   );
 }
 

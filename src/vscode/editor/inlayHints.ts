@@ -9,6 +9,7 @@ import { describeFieldBriefly } from '../../cluster/describe/shortMeaning';
 import { formatDuration } from '../../log/time/moments';
 import { eventRange } from './eventRange';
 import type { AuditDocuments } from './reading/auditDocuments';
+import { hasChangedLines } from './reading/rawLines';
 import type { LabelSource } from '../listings/labelSource';
 import { keyHandleOfField } from '../../cluster/describe/describeLabel';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
@@ -40,7 +41,7 @@ export class InlayHints implements vscode.InlayHintsProvider {
     { start, end }: vscode.Range,
     token: vscode.CancellationToken,
   ): Promise<vscode.InlayHint[]> {
-    if (this.setting.value === 'off') return [];
+    if (this.setting.value === 'off' || hasChangedLines(document)) return [];
     const log = await this.documents.readRecord(document);
     if (log === undefined) return [];
     const hints: vscode.InlayHint[] = [];

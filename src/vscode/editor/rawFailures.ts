@@ -5,7 +5,7 @@ import type { EventTable } from '../../log/table/eventTable';
 import { commandLink } from '../platform/commandIds';
 import { isAudit } from '../platform/languageIds';
 import type { AuditDocuments } from './reading/auditDocuments';
-import { isWrapped } from './reading/rawLines';
+import { isReadInPlace } from './reading/rawLines';
 
 /** The lens `422 events · 76 failed`, which goes to the next failure. */
 export class FailureLens implements vscode.CodeLensProvider {
@@ -17,7 +17,7 @@ export class FailureLens implements vscode.CodeLensProvider {
 
   async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
     const log = await this.documents.read(document);
-    if (log === undefined || log.length === 0 || isWrapped(document)) return [];
+    if (log === undefined || log.length === 0 || !isReadInPlace(document)) return [];
     const command = buildCountCommand(log.table);
     const lines = this.isStream(document.uri) ? [0, document.lineCount - 1] : [0];
     return lines.map((line) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
@@ -72,7 +72,7 @@ export function markRawFailures(
     const log = isAudit(document) ? await documents.read(document) : undefined;
     if (log !== undefined) marked.add(editor);
     else if (!marked.delete(editor)) return;
-    const isRaw = log !== undefined && isAudit(document) && !isWrapped(document);
+    const isRaw = log !== undefined && isAudit(document) && isReadInPlace(document);
     editor.setDecorations(decoration, isRaw ? findMarks(log.table, document.lineCount) : []);
   };
   const markAll = (): void => {

@@ -6,8 +6,8 @@ import {
   summariseStrayText,
   type StrayTextSummary,
 } from '../../log/table/strayRanges';
-import { skipFiller } from '../../log/syntax/filler';
-import { headLength, detectWrappingContainer } from '../../log/containers/containers';
+import { type ChangedForm, detectChangedForm } from '../../log/containers/changedForm';
+import { headLength } from '../../log/containers/containers';
 import { checkLogInSteps } from '../../cluster/check/checkLog';
 import { checkByCode, type Severity } from '../../cluster/check/checks';
 import { findUnparsedParts } from '../../answers/decoded/unparsedParts';
@@ -30,6 +30,7 @@ import {
   problemCode,
   excerptCode,
 } from './problemSource';
+import { uncheckedFormMessage } from './uncheckedForm';
 import { findOpenDocument, sameUri, textTabUris } from '../platform/openTexts';
 
 /**
@@ -158,9 +159,10 @@ export class CheckProblems implements vscode.Disposable {
         this.forget(uri);
         return;
       }
-      const problems = await inSlices(this.problemSteps(uri, log), hostSlicing, signal);
+      const form = detectChangedForm(log.content.slice(0, headLength));
+      const problems = await inSlices(this.problemSteps(uri, log, form), hostSlicing, signal);
       this.collection.set(uri, problems);
-      this.checked.fire(isContainer(log) ? { uri } : { uri, log });
+      this.checked.fire(form === undefined ? { uri, log } : { uri });
     } catch (error) {
       if (!signal.aborted) this.logError(error);
     }
@@ -196,18 +198,19 @@ export class CheckProblems implements vscode.Disposable {
     this.checked.fire({ uri });
   }
 
-  private *problemSteps(uri: vscode.Uri, log: AuditLog): Steps<vscode.Diagnostic[]> {
+  private *problemSteps(
+    uri: vscode.Uri,
+    log: AuditLog,
+    form: ChangedForm | undefined,
+  ): Steps<vscode.Diagnostic[]> {
     const remark = (code: string, defaultSeverity: Severity, span: TextSpan, text: string) => {
       const level = this.level(uri, code, defaultSeverity);
       return level === 'off' ? [] : [problemAt(rangeOfSpan(span), text, severities[level], code)];
     };
-    if (isContainer(log)) {
+    if (form !== undefined) {
       this.excerptSizes.delete(uri.toString());
       const span = firstStrayLine(log, 0, 0, Math.min(log.content.length, headLength));
-      const text = vscode.l10n.t(
-        'This text holds events in a table or in JSON and is not checked in this form. Run “Open Log Decoded” to read them, or check the file on the command line.',
-      );
-      return remark(otherTextCode, 'information', span, text);
+      return remark(otherTextCode, 'information', span, uncheckedFormMessage(form));
     }
     const excerpt = this.excerpts.of(uri);
     const names = new EventNames(log);
@@ -326,18 +329,6 @@ function overflowRemark(log: AuditLog, left: number): vscode.Diagnostic {
       left.toLocaleString(vscode.env.language),
     ),
     vscode.DiagnosticSeverity.Information,
-  );
-}
-
-/**
- * Whether a text is a table or JSON that wraps events, whose quotes and extra columns are not
- * damage. A container always starts with other text.
- */
-function isContainer({ content, length, table }: AuditLog): boolean {
-  const first = length === 0 ? content.length : table.start(0);
-  return (
-    skipFiller(content, 0, first) < first &&
-    detectWrappingContainer(content.slice(0, headLength)) !== undefined
   );
 }
 

@@ -4,7 +4,7 @@ import type { AuditLog } from '../../../log/table/auditLog';
 import { isAudit } from '../../platform/languageIds';
 import { debounceMs, findRows, nextFailureLink } from '../rawFailures';
 import type { AuditDocuments } from '../reading/auditDocuments';
-import { isWrapped } from '../reading/rawLines';
+import { isReadInPlace } from '../reading/rawLines';
 import { isCursorUnmoved } from '../selectedEvents';
 import { describeFailureKeys } from './failureKeys';
 
@@ -67,7 +67,7 @@ export class FailureStatus implements vscode.Disposable {
 
   private async count(): Promise<void> {
     const document = vscode.window.activeTextEditor?.document;
-    const isRaw = document !== undefined && isAudit(document) && !isWrapped(document);
+    const isRaw = document !== undefined && isAudit(document) && isReadInPlace(document);
     const log = isRaw ? await this.documents.read(document) : undefined;
     if (document !== vscode.window.activeTextEditor?.document) return;
     this.failures = document &&

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { formatDuration } from '../../../log/time/moments';
 import type { AuditDocuments } from '../reading/auditDocuments';
+import { isReadInPlace } from '../reading/rawLines';
 import type { DecodedLookup } from '../decoded/decodedViews';
 import { auditLanguage } from '../../platform/languageIds';
 import { selectedLines, selectedRows } from '../selectedEvents';
@@ -61,7 +62,7 @@ export class SelectionStatus implements vscode.Disposable {
   private async tallyOf(editor: vscode.TextEditor): Promise<EventTally | undefined> {
     const { document } = editor;
     if (document.languageId === auditLanguage) {
-      const log = await this.documents.read(document);
+      const log = isReadInPlace(document) ? await this.documents.read(document) : undefined;
       return log && tallyEvents([{ log }], selectedRows(log, editor));
     }
     const view = this.viewOf(document.uri);

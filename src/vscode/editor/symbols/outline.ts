@@ -4,6 +4,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { backgroundSlicing, inSlices, type Steps } from '../../../log/collections/slices';
 import type { AuditLog } from '../../../log/table/auditLog';
 import type { AuditDocuments } from '../reading/auditDocuments';
+import { isReadInPlace } from '../reading/rawLines';
 import { EventNames } from './eventName';
 import { eventRange, eventStart } from '../eventRange';
 import {
@@ -48,7 +49,7 @@ export class Outline implements vscode.DocumentSymbolProvider {
 
   async provideDocumentSymbols(document: vscode.TextDocument): Promise<vscode.DocumentSymbol[]> {
     const log = await this.documents.read(document);
-    if (log === undefined) return [];
+    if (log === undefined || !isReadInPlace(document)) return [];
     const names = new EventNames(log, this.labels?.namesOf(document.uri, log)?.labelAt);
     return inSlices(this.symbolSteps(log, names), backgroundSlicing);
   }

@@ -1,0 +1,59 @@
+import { isOtherText } from '../syntax/filler';
+import { withoutFreeText } from '../syntax/freeText';
+import { splitSegments } from '../syntax/segments';
+import { withSpaces } from '../text/blanks';
+import { detectWrappingContainer, headLength } from './containers';
+import { detectLineChange } from './lines/lineChange';
+import { withLineFeeds } from './text/bareReturns';
+
+/** What a tool has done to a log. `records` are those of JSON, YAML or a table. */
+export type ChangedForm =
+  | 'coloured'
+  | 'columns'
+  | 'escaped'
+  | 'joined'
+  | 'prefixed'
+  | 'quoted'
+  | 'records'
+  | 'reversed'
+  | 'sorted'
+  | 'suffixed'
+  | 'wrapped';
+
+/**
+ * Finds the change that the index of a text, which reads it in place, would take for damage.
+ * @returns undefined for a text that can be read in place, whatever its free-text values hold
+ */
+export function detectChangedForm(text: string): ChangedForm | undefined {
+  const head = withoutFreeText(withLineFeeds(withSpaces(text.slice(0, headLength))));
+  const name = detectWrappingContainer(head)?.name;
+  if (name === undefined) return undefined;
+  if (name === 'coloured') return 'coloured';
+  if (name === 'aws-cli-text') return 'columns';
+  if (name === 'escaped-lines') return 'escaped';
+  if (name === 'changed-lines') return detectLineForm(head);
+  // Certificate events are JSON themselves, and the index knows some custom prefixes.
+  if (beginsWithEvent(head)) return undefined;
+  return name === 'named-events' ? 'prefixed' : 'records';
+}
+
+function detectLineForm(head: string): ChangedForm | undefined {
+  const change = detectLineChange(head);
+  if (change === undefined) return undefined;
+  if (change.isSorted) return 'sorted';
+  if (change.hasPrefix) return 'prefixed';
+  if (change.isReversed) return 'reversed';
+  if (change.isQuoted) return 'quoted';
+  if (change.suffix !== '') return 'suffixed';
+  if (change.isWrapped || change.width !== undefined) return 'wrapped';
+  // The index keeps the excerpts of `grep` apart only at its separator.
+  return /^--\r?$/m.test(head) ? undefined : 'joined';
+}
+
+function beginsWithEvent(head: string): boolean {
+  for (const { kind, start, end } of splitSegments(head)) {
+    if (kind !== 'between') return true;
+    if (isOtherText(head.slice(start, end))) return false;
+  }
+  return false;
+}
