@@ -10,6 +10,7 @@ import {
   mayHoldEvents,
 } from '../platform/languageIds';
 import { onEachDocument, rangeBetween } from '../platform/openTexts';
+import { LanguageResets } from './languageResets';
 
 /** Characters to scan for client lines, which may follow a lot of application output. */
 const clientHeadLength = 1 << 20;
@@ -42,15 +43,20 @@ interface DetectionHost {
 export class LanguageDetection implements vscode.Disposable {
   /** Each open document's language after detection. Earlier changes come from other extensions, not from the user. */
   private readonly languages = new Map<string, string>();
+  private readonly resets: LanguageResets;
+  /** Resolves once the latest change of language is stored as a choice, or known to be none. */
+  private choosing = Promise.resolve();
   private readonly subscription: vscode.Disposable;
 
   constructor(private readonly host: DetectionHost) {
+    this.resets = new LanguageResets(host.logError);
     const inspect = (document: vscode.TextDocument): void => {
       void this.detect(document).then(() => {
         if (!document.isClosed) this.languages.set(document.uri.toString(), document.languageId);
       }, host.logError);
     };
     this.subscription = vscode.Disposable.from(
+      this.resets,
       onEachDocument((document) => {
         this.noteLanguage(document);
         inspect(document);
@@ -82,20 +88,28 @@ export class LanguageDetection implements vscode.Disposable {
     this.host.state.update(chosenKey, all.slice(-maxChosen)).then(undefined, this.host.logError);
   }
 
-  /** A change to another language is the user's choice, and going back to ours undoes it. */
+  /** A change to another language is the user's choice unless it is a reset. Going back to ours undoes it. */
   private noteLanguage(document: vscode.TextDocument): void {
     const key = document.uri.toString();
     const before = this.languages.get(key) ?? document.languageId;
-    const isChoice =
+    const mayBeChoice =
       before !== document.languageId && (isOwnLanguage(before) || logName.test(document.uri.path));
     if (isOwnLanguage(document.languageId)) this.setChosen(key, false);
-    else if (isChoice && !isAssociated(document)) this.setChosen(key, true);
+    else if (mayBeChoice) this.choosing = this.storeChoice(document).catch(this.host.logError);
+  }
+
+  private async storeChoice(document: vscode.TextDocument): Promise<void> {
+    if (await this.resets.isUnderWay()) return;
+    const isUndone =
+      isOwnLanguage(document.languageId) || (document.isUntitled && document.isClosed);
+    if (!isUndone && !isAssociated(document)) this.setChosen(document.uri.toString(), true);
   }
 
   private async detect(document: vscode.TextDocument): Promise<void> {
     if (!mayHoldEvents(document)) return;
     // Keep the rest out of activation: the first read of the settings takes milliseconds.
     await nextTurn();
+    await this.choosing;
     const mayChange = mayBeRaw(document) && !this.chosen.includes(document.uri.toString());
     const length = mayChange ? clientHeadLength : detectionLength;
     const text = document.getText(rangeBetween(document, 0, length));

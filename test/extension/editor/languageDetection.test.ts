@@ -255,6 +255,31 @@ describe('the language of a file', () => {
     await waitForAuditLanguage(await writeAndOpen('detect/hsm.log', audit));
   });
 
+  it('is detected again after each change of files.associations', async () => {
+    const document = await writeAndOpen('detect/reset.log', audit);
+    await waitForAuditLanguage(document);
+    for (const associations of [{ '*.tcc': 'cpp' }, { '*.log': 'ini' }, undefined]) {
+      await setSetting('files.associations', associations);
+      if (associations?.['*.log'] !== undefined) await assertLanguageStays(document, 'ini');
+      else {
+        await sleep(settleMs);
+        await waitForAuditLanguage(document);
+      }
+    }
+  });
+
+  it('stays the one chosen after a change of files.associations', async () => {
+    const document = await writeAndOpen('detect/later.log', audit);
+    await waitForAuditLanguage(document);
+    await setSetting('files.associations', { '*.tcc': 'cpp' });
+    await sleep(settleMs);
+    await waitForAuditLanguage(document);
+    await vscode.languages.setTextDocumentLanguage(document, 'log');
+    await assertLanguageStays(document, 'log');
+    await setSetting('files.associations', undefined);
+    await assertLanguageStays(document, 'log');
+  });
+
   it('is the audit log language for *.hsmaudit, even if the file is empty', async () => {
     assert.equal((await writeAndOpen('detect/empty.hsmaudit', '')).languageId, auditLanguage);
   });
