@@ -136,7 +136,7 @@ function registerSidebar(
   subscriptions.push(
     tree,
     view,
-    view.onDidChangeSelection(({ selection }) => void tree.select(selection[0]).catch(logError)),
+    view.onDidChangeSelection(({ selection }) => void tree.select(selection).catch(logError)),
     view.onDidExpandElement(
       ({ element }) => void tree.trackExpansion(element, true).catch(logError),
     ),

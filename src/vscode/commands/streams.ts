@@ -13,7 +13,7 @@ import type { StreamDocuments } from '../streams/streamDocuments';
 import { parseTrailUri } from '../addresses/trailAddress';
 import { plainLabel } from '../ui/plainLabel';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
-import type { StreamNode } from '../tree/nodes';
+import { menuRows, type StreamNode } from '../tree/nodes';
 import { HumanError } from '../../sources/humanError';
 import type { MsRange } from '../../log/time/units';
 import type { CommandFactory, CommandContext } from './context';
@@ -24,13 +24,14 @@ import { activeTabUri, allTabs, sameUri, textTabUris } from '../platform/openTex
 import { rowUri } from './views/explorerTarget';
 import type { CommandId } from '../platform/commandIds';
 
-/** Opens a stream at its newest events, as the text that the HSM wrote. */
-export const openStream: CommandFactory = (context) => async (chosen?: StreamNode) => {
-  const node = chosen ?? (await pickStreamRow(context, vscode.l10n.t('Open which log stream?')));
-  if (node === undefined) return;
-  const uri = rowUri(node);
-  await context.streams.owners.during([uri], () => showNewestEvents(context, uri));
-};
+/** Opens each chosen stream at its newest events, as the text that the HSM wrote. */
+export const openStream: CommandFactory =
+  (context) => async (chosen?: StreamNode, selection?: unknown) => {
+    const node = chosen ?? (await pickStreamRow(context, vscode.l10n.t('Open which log stream?')));
+    if (node === undefined) return;
+    for (const uri of menuRows(node, selection).map(rowUri))
+      await context.streams.owners.during([uri], () => showNewestEvents(context, uri));
+  };
 
 async function showNewestEvents(context: CommandContext, uri: vscode.Uri): Promise<void> {
   const { streams, log } = context;

@@ -8,6 +8,8 @@ import {
   type StreamNode,
   connectionNodeOf,
   listOf,
+  menuRows,
+  outermostNodes,
 } from '../tree/nodes';
 import { consoleLink, logGroupNameOf } from '../../sources/model/arn';
 import { HumanError } from '../../sources/humanError';
@@ -16,32 +18,45 @@ import { pickAmong, pickListRow, pickLogRow } from './pickers/rowPick';
 import { tryConnection } from './tryConnection';
 import { askText } from '../ui/prompts';
 
-/** The cluster or stream that is selected in the tree. The Command Palette and keys pass no row. */
-function selectedLog({ tree: { selected } }: CommandContext): ClusterNode | StreamNode | undefined {
-  return selected?.kind === 'cluster' || selected?.kind === 'stream' ? selected : undefined;
+type LogNode = ClusterNode | StreamNode;
+type MenuArguments = [row?: LogNode, selection?: unknown];
+
+/** The logs that a menu passes, or else those selected, or else one that is picked. The Command Palette and keys pass no row. */
+async function chooseLogs(
+  { tree }: CommandContext,
+  [row, selection]: MenuArguments,
+  pick: () => Promise<LogNode | undefined>,
+): Promise<readonly LogNode[]> {
+  const rows = row === undefined ? tree.selection : menuRows(row, selection);
+  const logs = rows.filter((one) => one.kind === 'cluster' || one.kind === 'stream');
+  if (logs.length > 0) return logs;
+  const picked = await pick();
+  return picked === undefined ? [] : [picked];
 }
 
-/** A command on the log that was clicked, or else is selected, or else is picked. */
+/** A command on the chosen logs. */
 function createLogCommand(
   title: () => string,
-  act: (node: ClusterNode | StreamNode, context: CommandContext) => Thenable<unknown>,
+  act: (nodes: readonly LogNode[], context: CommandContext) => Thenable<unknown>,
 ): CommandFactory {
-  return (context) => async (chosen?: ClusterNode | StreamNode) => {
-    const node = chosen ?? selectedLog(context) ?? (await pickLogRow(context, title()));
-    if (node !== undefined) await act(node, context);
-  };
+  return (context) =>
+    async (...given: MenuArguments) => {
+      const nodes = await chooseLogs(context, given, () => pickLogRow(context, title()));
+      if (nodes.length > 0) await act(nodes, context);
+    };
 }
 
-/** Reloads a node's list, or the whole tree, with the credentials as they are now. */
+/** Reloads the lists of some rows, or the whole tree, with the credentials as they are now. */
 export const refreshRow: CommandFactory =
   ({ tree, renewCredentials, retries }) =>
-  (node?: TreeNode) => {
+  (node?: TreeNode, selection?: unknown) => {
     renewCredentials();
-    const own = node && connectionNodeOf(node);
-    for (const { name } of own ? [own] : tree.connectionNodes()) retries.request(name);
-    return vscode.window.withProgress({ location: { viewId: 'cloudhsm.clusters' } }, () =>
-      tree.refresh(node),
-    );
+    const rows = node ? outermostNodes(menuRows(node, selection)) : tree.connectionNodes();
+    const roots = rows.flatMap((row) => connectionNodeOf(row) ?? tree.connectionNodes());
+    for (const { name } of new Set(roots)) retries.request(name);
+    return vscode.window.withProgress({ location: { viewId: 'cloudhsm.clusters' } }, async () => {
+      await Promise.all(rows.map((row) => tree.refresh(row)));
+    });
   };
 
 /** Reloads the whole tree. Ignores the focused row, which a button above the tree passes. */
@@ -97,63 +112,74 @@ export const clearNameFilter: CommandFactory = (context) => async (chosen?: Filt
     throw new HumanError(vscode.l10n.t('No list in the sidebar is filtered by name.'));
   }
   const title = vscode.l10n.t('Show all of which list?');
-  const { selected } = context.tree;
-  const row = chosen ?? (selected?.kind === 'filter' ? selected : undefined);
+  const [selected, ...others] = context.tree.selection;
+  const row = chosen ?? (selected?.kind === 'filter' && others.length === 0 ? selected : undefined);
   const list = row?.parent ?? (await pickAmong(context, filtered, title));
   if (list !== undefined) await context.tree.filter(list, undefined);
 };
 
 export const addFavourite = createLogCommand(
   () => vscode.l10n.t('Show which log first?'),
-  (node, { tree }) => tree.setFavourite(node, true),
+  (nodes, { tree }) => tree.setFavourites(nodes, true),
 );
 
 export const removeFavourite: CommandFactory =
-  (context) => async (chosen?: ClusterNode | StreamNode) => {
+  (context) =>
+  async (...given: MenuArguments) => {
     const favourites = context.tree.favouriteNodes();
-    if (chosen === undefined && favourites.length === 0) {
+    if (given[0] === undefined && favourites.length === 0) {
       throw new HumanError(vscode.l10n.t('There are no favourites to remove.'));
     }
     const title = vscode.l10n.t('Remove which favourite?');
-    const node = chosen ?? selectedLog(context) ?? (await pickAmong(context, favourites, title));
-    if (node !== undefined) await context.tree.setFavourite(node, false);
+    const nodes = await chooseLogs(context, given, () => pickAmong(context, favourites, title));
+    await context.tree.setFavourites(nodes, false);
   };
 
-/** Copies a cluster's log group name or a stream's name. */
+/** Copies the names of clusters' log groups and of streams, one on each line. */
 export const copyName = createLogCommand(
   () => vscode.l10n.t('Copy the name of which log?'),
-  async (node) => {
-    const name = node.kind === 'cluster' ? logGroupNameOf(node.cluster.logGroup) : node.stream.name;
-    await vscode.env.clipboard.writeText(name);
+  async (nodes) => {
+    const names = nodes.map((node) =>
+      node.kind === 'cluster' ? logGroupNameOf(node.cluster.logGroup) : node.stream.name,
+    );
+    await vscode.env.clipboard.writeText(names.join('\n'));
   },
 );
 
-/** Copies the ARN of a cluster's log group or of a stream, as AWS gave it. */
+/** Copies the ARNs of clusters' log groups and of streams as AWS gave them, one on each line. */
 export const copyArn = createLogCommand(
   () => vscode.l10n.t('Copy the ARN of which log?'),
-  async (node) => {
-    const arn = node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;
-    if (arn === undefined) {
+  async (nodes) => {
+    const arns = nodes.map(arnOf);
+    if (arns.includes(undefined)) {
       throw new HumanError(vscode.l10n.t('The sample is not in AWS: it has no ARN to copy.'));
     }
-    await vscode.env.clipboard.writeText(arn);
+    await vscode.env.clipboard.writeText(arns.join('\n'));
   },
 );
 
-/** Opens the log group of a cluster, or a stream, in the AWS console of its partition. */
+/** Opens the log groups of clusters, and streams, in the AWS console of their partition. */
 export const openInConsole = createLogCommand(
   () => vscode.l10n.t('Open which log in the AWS console?'),
-  async (node) => {
-    const arn = node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;
-    const link = arn === undefined ? undefined : consoleLink(arn);
-    if (link === undefined) {
-      throw new HumanError(
-        vscode.l10n.t(
-          'The address of the AWS console is not known for this log. Sign in to the console of its partition and look for its name there.',
-        ),
-      );
+  async (nodes) => {
+    for (const link of nodes.map(findConsoleLink)) {
+      // A string is passed on unchanged. A `Uri` would escape the `$` that the console needs.
+      await vscode.env.openExternal(link as unknown as vscode.Uri);
     }
-    // A string is passed on unchanged. A `Uri` would escape the `$` that the console needs.
-    await vscode.env.openExternal(link as unknown as vscode.Uri);
   },
 );
+
+function findConsoleLink(node: LogNode): string {
+  const arn = arnOf(node);
+  const link = arn === undefined ? undefined : consoleLink(arn);
+  if (link !== undefined) return link;
+  throw new HumanError(
+    vscode.l10n.t(
+      'The address of the AWS console is not known for this log. Sign in to the console of its partition and look for its name there.',
+    ),
+  );
+}
+
+function arnOf(node: LogNode): string | undefined {
+  return node.kind === 'cluster' ? node.cluster.arn : node.stream.arn;
+}

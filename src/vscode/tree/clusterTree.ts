@@ -15,6 +15,7 @@ import {
   connectionNodeOf,
   listOf,
   listOwner,
+  parentNodeOf,
 } from './nodes';
 import type { TreeTimeFormat } from './itemText';
 import { connectionId, nodeId, renderTreeItem } from './treeItems';
@@ -28,8 +29,8 @@ export type TreeConnections = Pick<Connections, 'all' | 'problems' | 'source'>;
 export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<TreeNode | undefined>();
   readonly onDidChangeTreeData = this.changes.event;
-  /** The row on which commands from the Command Palette act. */
-  selected: TreeNode | undefined;
+  /** The rows on which commands from the Command Palette act. */
+  selection: readonly TreeNode[] = [];
   private readonly nodes: NodeFactory;
   private readonly rows: BranchRows;
   private roots: readonly ConnectionNode[] | undefined;
@@ -134,13 +135,17 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
 
   /** Filters a list by name. Empty or undefined `text` clears the filter. */
   async filter(parent: ConnectionNode | ClusterNode, text: string | undefined): Promise<void> {
-    this.nodes.setFilter(parent, text);
+    listOf(parent).setFilter(text);
     await this.redraw(parent);
   }
 
-  async setFavourite(node: ClusterNode | StreamNode, isFavourite: boolean): Promise<void> {
-    await this.favourites.set(node, isFavourite);
-    await this.redraw(node.kind === 'cluster' ? node.connection : node.parent);
+  async setFavourites(
+    nodes: readonly (ClusterNode | StreamNode)[],
+    isFavourite: boolean,
+  ): Promise<void> {
+    for (const node of nodes) await this.favourites.set(node, isFavourite);
+    const parents = new Set(nodes.flatMap((node) => parentNodeOf(node) ?? []));
+    await Promise.all([...parents].map((parent) => this.redraw(parent)));
   }
 
   /** Expands a connection or the sample. */

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { nextTurn } from '../platform/lazy';
+import { waitForWindow } from '../platform/windowTurn';
 import type { ClusterTree } from './clusterTree';
 import type { TreeNode } from './nodes';
 
@@ -51,9 +51,9 @@ export class LazyTree implements vscode.TreeDataProvider<TreeNode>, vscode.Dispo
     await (await this.tree()).trackExpansion(node, isExpanded);
   }
 
-  async select(node: TreeNode | undefined): Promise<void> {
+  async select(nodes: readonly TreeNode[]): Promise<void> {
     const tree = await this.tree();
-    tree.selected = node;
+    tree.selection = nodes;
   }
 
   dispose(): void {
@@ -66,10 +66,4 @@ export class LazyTree implements vscode.TreeDataProvider<TreeNode>, vscode.Dispo
     this.subscription ??= tree.onDidChangeTreeData((node) => this.changes.fire(node));
     return tree;
   }
-}
-
-/** Resolves once the window has handled what is sent in this turn. It takes messages in order. */
-async function waitForWindow(): Promise<void> {
-  await nextTurn();
-  await vscode.commands.executeCommand('noop');
 }

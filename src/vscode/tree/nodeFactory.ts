@@ -8,15 +8,9 @@ import { ClusterFactsList } from './clusterFactsList';
 import { unloggedCluster } from './resourceState';
 import type { Favourites } from './favourites';
 import { HealthList } from './healthList';
-import { NodeList } from './nodeList';
-import {
-  type ClusterNode,
-  type ConnectionNode,
-  type HealthNode,
-  type StreamNode,
-  listOf,
-} from './nodes';
-import { connectionId, nodeId } from './treeItems';
+import { type ListChoices, NodeList } from './nodeList';
+import type { ClusterNode, ConnectionNode, HealthNode, StreamNode } from './nodes';
+import { connectionId } from './treeItems';
 
 interface NodeFactoryOptions {
   /** The source of a connection or of the sample; throws `HumanError`. */
@@ -25,19 +19,12 @@ interface NodeFactoryOptions {
   readonly logError: (error: unknown) => void;
 }
 
-/** Creates the nodes that own lists, and keeps their name filters across refreshes. */
+/** Creates the nodes that own lists, and keeps their name filters and numbers of pages across refreshes. */
 export class NodeFactory {
-  private readonly filters = new Map<string, string>();
+  private readonly choices = new Map<string, ListChoices>();
   private readonly unlogged = new WeakMap<ClusterFacts, ClusterNode>();
 
   constructor(private readonly options: NodeFactoryOptions) {}
-
-  setFilter(node: ConnectionNode | ClusterNode, text: string | undefined): void {
-    const list = listOf(node);
-    list.setFilter(text);
-    if (list.filter === undefined) this.filters.delete(nodeId(node));
-    else this.filters.set(nodeId(node), list.filter);
-  }
 
   /** @param aws undefined for the sample */
   createConnection(name: string, aws: AwsConnection | undefined): ConnectionNode {
@@ -56,7 +43,7 @@ export class NodeFactory {
         tagOf: ({ cluster }) => node.facts.of(cluster)?.nameTag,
         keyOf: ({ cluster }) => cluster.logGroup,
         favourites: () => favourites.namesUnder(node),
-        filter: this.filters.get(connectionId(name)),
+        choices: getOrAdd(this.choices, connectionId(name), () => ({})),
         logError,
       }),
       facts: new ClusterFactsList(() => source(name).health?.(), logError),
@@ -82,7 +69,7 @@ export class NodeFactory {
         nameOf: ({ stream }) => stream.name,
         keyOf: ({ stream }) => stream.name,
         favourites: () => favourites.namesUnder(node),
-        filter: this.filters.get(id),
+        choices: getOrAdd(this.choices, id, () => ({})),
         logError,
       }),
       health: undefined,

@@ -9,6 +9,15 @@ interface VisibleItems<Item> {
   readonly error: unknown;
 }
 
+/** What the user has asked of a list. It outlives a refresh, which replaces the nodes of clusters. */
+export interface ListChoices {
+  filter?: string | undefined;
+  /** How many pages "Load more…" has reached. */
+  pageCount?: number;
+  /** The same for the filter's prefix search. */
+  searchPageCount?: number;
+}
+
 export interface NodeListOptions<Item> {
   /** @param prefix a name prefix; omit to list everything */
   readonly fetch: (signal: AbortSignal, prefix?: string) => AsyncIterable<ListPage<Item>>;
@@ -20,8 +29,8 @@ export interface NodeListOptions<Item> {
   readonly keyOf: (item: Item) => string;
   /** The keys of this list's favourites, unordered. */
   readonly favourites: () => readonly string[];
-  /** The initial filter. */
-  readonly filter: string | undefined;
+  /** The list writes to it. */
+  readonly choices: ListChoices;
   /** Logs errors that do not fail the list. */
   readonly logError: (error: unknown) => void;
 }
@@ -32,16 +41,14 @@ export interface NodeListOptions<Item> {
  */
 export class NodeList<Item> {
   private readonly whole: PagedList<Item>;
-  private text: string | undefined;
   /** The prefix search that "Load more…" continues, if there is one. */
   private search: PagedList<Item> | undefined;
   /** One lookup per favourite that is not on a loaded page. */
   private readonly lookups = new Map<string, PagedList<Item>>();
 
   constructor(private readonly options: NodeListOptions<Item>) {
-    const { fetch, keyOf, filter } = options;
+    const { fetch, keyOf } = options;
     this.whole = new PagedList((signal) => fetch(signal), keyOf);
-    this.setFilter(filter);
   }
 
   /** The items loaded so far, unfiltered. */
@@ -69,25 +76,25 @@ export class NodeList<Item> {
   }
 
   get filter(): string | undefined {
-    return this.text;
+    return this.options.choices.filter;
   }
 
   /** @param text empty or undefined clears the filter */
   setFilter(text: string | undefined): void {
-    this.search?.stop();
-    this.search = undefined;
-    this.text = text === '' ? undefined : text;
+    this.clearSearch();
+    this.options.choices.filter = text === '' ? undefined : text;
+    this.options.choices.searchPageCount = 1;
   }
 
   /** Whether a name or its tag matches the filter. */
   accepts(name: string, tag = ''): boolean {
-    const text = this.text?.toLowerCase() ?? '';
+    const text = this.filter?.toLowerCase() ?? '';
     return [name, tag].some((one) => one.toLowerCase().includes(text));
   }
 
-  /** Fetches the first page if needed. */
+  /** Fetches the first page if needed, or after a refresh all that were listed before. */
   async loadVisible(): Promise<VisibleItems<Item>> {
-    await this.whole.loadFirst();
+    await this.whole.loadFirst(this.options.choices.pageCount);
     const { items, hasMore, error } = await this.loadFiltered();
     const wanted = new Set(this.options.favourites());
     if (wanted.size === 0) return { items, hasMore, error };
@@ -100,13 +107,18 @@ export class NodeList<Item> {
 
   /** Fetches the next page of what is shown. */
   async loadMore(): Promise<void> {
-    await (this.search ?? this.whole).loadMore();
+    const list = this.search ?? this.whole;
+    const choice = list === this.whole ? 'pageCount' : 'searchPageCount';
+    await list.loadMore();
+    const { choices } = this.options;
+    // A refresh meanwhile has set the list's count back.
+    choices[choice] = Math.max(choices[choice] ?? 1, list.pageCount);
   }
 
-  /** Clears everything but the filter. */
+  /** Clears everything but the user's choices. */
   reset(): void {
     this.whole.reset();
-    this.setFilter(this.text);
+    this.clearSearch();
     this.clearLookups();
   }
 
@@ -122,14 +134,14 @@ export class NodeList<Item> {
    * searched by prefix.
    */
   private async loadFiltered(): Promise<VisibleItems<Item>> {
-    const { text, whole } = this;
-    const { fetch, nameOf, tagOf } = this.options;
+    const { filter: text, whole } = this;
+    const { fetch, nameOf, tagOf, choices } = this.options;
     const here = whole.loaded.filter((item) => this.accepts(nameOf(item), tagOf?.(item)));
     if (text === undefined || !whole.hasMore || whole.isStopped) {
       return { items: here, hasMore: whole.hasMore, error: whole.error };
     }
     const search = (this.search ??= new PagedList((signal) => fetch(signal, text), nameOf));
-    await search.loadFirst();
+    await search.loadFirst(choices.searchPageCount);
     const names = new Set(here.map(nameOf));
     const others = search.loaded.filter((item) => !names.has(nameOf(item)));
     return { items: [...here, ...others], hasMore: search.hasMore, error: search.error };
@@ -159,6 +171,11 @@ export class NodeList<Item> {
         );
       });
     return (await Promise.all(looked)).flat();
+  }
+
+  private clearSearch(): void {
+    this.search?.stop();
+    this.search = undefined;
   }
 
   private clearLookups(): void {

@@ -162,6 +162,25 @@ export function listOwner(
   return isOwner ? node : listOwner(node.parent);
 }
 
+/** Leaves out the nodes that are below another of them. */
+export function outermostNodes(nodes: readonly TreeNode[]): readonly TreeNode[] {
+  const all = new Set(nodes);
+  const isBelow = (node: TreeNode): boolean => {
+    const parent = parentNodeOf(node);
+    return parent !== undefined && (all.has(parent) || isBelow(parent));
+  };
+  return nodes.filter((node) => !isBelow(node));
+}
+
+/**
+ * The rows that an item of a row's menu acts on.
+ * @param selection the command's second argument, which VS Code passes if the row is one of several selected
+ */
+export function menuRows<Row extends TreeNode>(row: Row, selection: unknown): readonly Row[] {
+  // VS Code offers only the items that every selected row has.
+  return Array.isArray(selection) && selection.length > 0 ? (selection as Row[]) : [row];
+}
+
 /** A connection's clusters or a cluster's streams. */
 export function listOf(
   node: ConnectionNode | ClusterNode,

@@ -6,6 +6,8 @@ interface Pagination<Item> {
   readonly items: Item[];
   readonly keys: Set<string>;
   pages: AsyncIterator<ListPage<Item>> | undefined;
+  /** How many pages have arrived, not counting those without a new item. */
+  pageCount: number;
   pending: Promise<void> | undefined;
   state: 'new' | 'partial' | 'complete' | 'failed';
   failure: unknown;
@@ -32,6 +34,10 @@ export class PagedList<Item> {
     return this.pagination.state === 'partial';
   }
 
+  get pageCount(): number {
+    return this.pagination.pageCount;
+  }
+
   /** The error of the last fetch. Earlier items are kept. */
   get error(): unknown {
     return this.pagination.failure;
@@ -41,9 +47,11 @@ export class PagedList<Item> {
     return this.pagination.abort.signal.aborted;
   }
 
-  /** Fetches the first non-empty page, once. If reset meanwhile, waits for the new first page. */
-  async loadFirst(): Promise<void> {
-    while (this.pagination.state === 'new' && !this.isStopped) await this.loadMore();
+  /** Fetches the first `count` non-empty pages, once. If reset meanwhile, waits for the new ones. */
+  async loadFirst(count = 1): Promise<void> {
+    const isShort = (): boolean =>
+      this.pagination.state === 'new' || (this.hasMore && this.pageCount < count);
+    while (isShort() && !this.isStopped) await this.loadMore();
   }
 
   /** Fetches the next page; a call during a fetch waits for that one. Failures go to `error`. */
@@ -78,6 +86,7 @@ export class PagedList<Item> {
         if (page.done !== true) this.add(pagination, page.value.items);
         pagination.state = page.done !== true && page.value.hasMore ? 'partial' : 'complete';
       } while (pagination.state === 'partial' && pagination.items.length === before);
+      pagination.pageCount++;
     } catch (error) {
       if (signal.aborted) return;
       // A generator that threw is finished, so only a reset can retry.
@@ -102,6 +111,7 @@ function newPagination<Item>(): Pagination<Item> {
     items: [],
     keys: new Set(),
     pages: undefined,
+    pageCount: 0,
     pending: undefined,
     state: 'new',
     failure: undefined,

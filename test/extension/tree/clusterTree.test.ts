@@ -140,6 +140,21 @@ describe('the tree of clusters', () => {
     assert.deepEqual(source.requests, ['clusters 0', 'clusters 1', 'clusters 2']);
   });
 
+  it('keeps the pages of clusters and of streams through a refresh', async () => {
+    const source = new FakeSource(
+      [['cluster-a'], ['cluster-b'], ['cluster-c']],
+      [[{ name: 'hsm-a' }], [{ name: 'hsm-b' }], [{ name: 'hsm-c' }]],
+    );
+    const { tree, row, rows } = treeOf({ prod: source });
+    const prod = await row('prod');
+    for (const parent of [prod, await row('cluster-a', prod)])
+      await tree.loadMore(((await row('Load more…', parent)).node as MoreNode).parent);
+    await tree.refresh();
+    assert.deepEqual(labels(await rows(prod)), ['cluster-a', 'cluster-b', 'Load more…']);
+    const streams = await rows(await row('cluster-a', prod));
+    assert.deepEqual(labels(streams), ['hsm-a', 'hsm-b', 'Load more…']);
+  });
+
   it('keeps its row ids when a refresh reloads the rows', async () => {
     const source = new FakeSource([['cluster-a']], [[{ name: 'hsm-a' }, { name: 'hsm-b' }]]);
     const { tree, row, rows, changed } = treeOf({ prod: source });

@@ -43,15 +43,15 @@ describe('one log group name in two linked accounts', () => {
     const { tree, row, rows } = treeOf({ all: source });
     const all = await row('all');
     const stars = async () => (await rows(all)).map((one) => icon(one) === 'star-full');
-    await tree.setFavourite((await row('cluster-b', all)).node as ClusterNode, true);
+    await tree.setFavourites([(await row('cluster-b', all)).node as ClusterNode], true);
     seed(second);
     await tree.refresh();
     assert.deepEqual(await stars(), [true, true, false]);
     const [one, other] = await rows(all);
     assert.equal(labels(await rows(one)).at(-1), `hsm-${first}`);
     assert.equal(labels(await rows(other)).at(-1), `hsm-${second}`);
-    await tree.setFavourite(one!.node as ClusterNode, false);
-    await tree.setFavourite(other!.node as ClusterNode, true);
+    await tree.setFavourites([one!.node as ClusterNode], false);
+    await tree.setFavourites([other!.node as ClusterNode], true);
     assert.deepEqual(await stars(), [true, false, false]);
     assert.equal((await rows(all))[0]?.node, other?.node);
   });

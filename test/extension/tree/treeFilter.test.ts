@@ -68,7 +68,7 @@ describe('long lists in the tree', () => {
     const cluster = await row('cluster-a', await row('prod'));
     await tree.filter(cluster.node as ClusterNode, 'hsm-007');
     const [, , found] = await rows(cluster);
-    await tree.setFavourite(found!.node as StreamNode, true);
+    await tree.setFavourites([found!.node as StreamNode], true);
     await tree.filter(cluster.node as ClusterNode, undefined);
     await tree.refresh();
     const again = await row('cluster-a', await row('prod'));
@@ -90,16 +90,16 @@ describe('long lists in the tree', () => {
     const { tree, row, rows, changed } = treeOf(sources);
     const prod = await row('prod');
     const cluster = await row('cluster-b', prod);
-    await tree.setFavourite(cluster.node as ClusterNode, true);
+    await tree.setFavourites([cluster.node as ClusterNode], true);
     assert.equal(changed.at(-1), prod.node);
     const hsm = await row('hsm-c', cluster);
-    await tree.setFavourite(hsm.node as StreamNode, true);
+    await tree.setFavourites([hsm.node as StreamNode], true);
     assert.deepEqual(labels(await rows(prod)), ['cluster-b', 'cluster-a']);
     const [first, ...others] = await rows(cluster);
     assert.deepEqual(labels(others), ['hsm-a', 'hsm-b']);
     assert.equal(icon(first!), 'star-full');
     assert.equal(first!.item.contextValue, 'stream.favourite');
-    await tree.setFavourite(first!.node as StreamNode, false);
+    await tree.setFavourites([first!.node as StreamNode], false);
     assert.deepEqual(labels(await rows(cluster)), ['hsm-a', 'hsm-b', 'hsm-c']);
   });
 });

@@ -5,8 +5,10 @@ import * as schemes from '../../../src/vscode/addresses/schemes';
 
 interface Entry {
   readonly command?: string;
+  readonly group?: string;
   readonly key?: string;
   readonly win?: string;
+  readonly submenu?: string;
   readonly when?: string;
 }
 
@@ -125,6 +127,26 @@ describe('the commands of the extension', () => {
     for (const menu of ['editor/title', 'editor/context'])
       assert.deepEqual(titlesIn(menu, 'audit'), ['Open Log Decoded']);
     assert.ok(!hidden.some((command) => command?.endsWith('Decoded')));
+  });
+
+  it('are in the menu of several rows of the tree only if they act on all of them', () => {
+    const offeredIn = (menu: string): readonly string[] =>
+      (menus[menu] ?? [])
+        .filter(({ when = '' }) => !when.includes('!listMultiSelection'))
+        .filter(({ group = '' }) => !group.startsWith('inline'))
+        .flatMap(({ command, submenu = '' }) => command ?? offeredIn(submenu));
+    assert.deepEqual([...new Set(offeredIn('view/item/context'))].sort(), [
+      'cloudhsm.addFavourite',
+      'cloudhsm.copyArn',
+      'cloudhsm.copyName',
+      'cloudhsm.downloadStream',
+      'cloudhsm.explore',
+      'cloudhsm.openInConsole',
+      'cloudhsm.openStream',
+      'cloudhsm.openStreamDecoded',
+      'cloudhsm.refreshRow',
+      'cloudhsm.removeFavourite',
+    ]);
   });
 
   it('include every command that a menu or key binding refers to', () => {

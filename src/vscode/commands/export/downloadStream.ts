@@ -1,38 +1,100 @@
 import * as vscode from 'vscode';
 import { hsmIdIn } from '../../../log/syntax/hsmId';
+import { safeFileName } from '../../../log/text/printable';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import { formatFetchProgress } from '../../../sources/fetch/fetchMessages';
 import { downloadToFile } from '../../../sources/fetch/streamDownload';
 import { HumanError } from '../../../sources/humanError';
 import { baseName } from '../../addresses/tabName';
-import { connectionNodeOf, type StreamNode } from '../../tree/nodes';
+import { findUnusedFile } from '../../files/atomicFiles';
+import { connectionNodeOf, menuRows, type StreamNode } from '../../tree/nodes';
 import { withCancellableProgress } from '../../ui/progress';
-import type { CommandFactory } from '../context';
+import { pickFiles } from '../../ui/prompts';
+import { showError } from '../../ui/remedies';
+import type { CommandContext, CommandFactory } from '../context';
 import { pickStreamRow } from '../pickers/rowPick';
 import { askForTarget, offerToOpenEvents, proposeFolder, withLeftoverNote } from './exportTarget';
 
-/** Saves a whole stream as the text that the HSM wrote. */
-export const downloadStream: CommandFactory = (context) => async (chosen?: StreamNode) => {
-  const node =
-    chosen ?? (await pickStreamRow(context, vscode.l10n.t('Download which log stream?')));
-  if (node === undefined) return;
+/** Saves whole streams as the text that the HSM wrote, each in a file of its own. */
+export const downloadStream: CommandFactory =
+  (context) => async (chosen?: StreamNode, selection?: unknown) => {
+    const node =
+      chosen ?? (await pickStreamRow(context, vscode.l10n.t('Download which log stream?')));
+    if (node === undefined) return;
+    const nodes = menuRows(node, selection);
+    await (nodes.length > 1 ? downloadSeveral(context, nodes) : downloadOne(context, node));
+  };
+
+async function downloadOne(context: CommandContext, node: StreamNode): Promise<void> {
+  const title = vscode.l10n.t('Download stream');
+  const target = await askForTarget(title, proposeFolder(undefined), fileNameOf(node));
+  if (target === undefined) return;
+  if (target.scheme !== 'file')
+    throw new HumanError(withLeftoverNote(otherDiskMessage(), target), 'retry');
+  const count = await download(context, node, target);
+  if (count !== undefined) await offerToOpenEvents(target, count);
+}
+
+/** Replaces no file. A stream that fails is reported, and the others go on. */
+async function downloadSeveral(
+  context: CommandContext,
+  nodes: readonly StreamNode[],
+): Promise<void> {
+  const { t } = vscode.l10n;
+  const [folder] = await pickFiles({
+    title: t('Download {0} streams into', nodes.length),
+    openLabel: t('Download Here'),
+    canSelectFiles: false,
+    canSelectFolders: true,
+    defaultUri: proposeFolder(undefined),
+  });
+  if (folder === undefined) return;
+  if (folder.scheme !== 'file') throw new HumanError(otherDiskMessage(), 'retry');
+  const saved: string[] = [];
+  for (const node of nodes) {
+    const target = await findUnusedFile(
+      vscode.Uri.joinPath(folder, safeFileName(fileNameOf(node))),
+    );
+    try {
+      if ((await download(context, node, target)) === undefined) break;
+      saved.push(baseName(target));
+    } catch (error) {
+      if (!(error instanceof HumanError)) throw error;
+      context.log.warn(error.message);
+      void showError(error);
+    }
+  }
+  if (saved.length === 0) return;
+  const message = t(
+    'Saved {0} of {1} streams in {2}: {3}',
+    saved.length,
+    nodes.length,
+    baseName(folder),
+    saved.join(', '),
+  );
+  void vscode.window.showInformationMessage(withoutLinks(message));
+}
+
+/** Events do not name their HSM, so the file must. */
+function fileNameOf({ stream }: StreamNode): string {
+  return `${hsmIdIn(stream.name) ?? stream.name}.log`;
+}
+
+function otherDiskMessage(): string {
+  return vscode.l10n.t(
+    'A stream can be downloaded only to a disk of the computer that runs this extension. Choose another folder.',
+  );
+}
+
+/** @returns the number of events; undefined if the user cancels */
+async function download(
+  context: CommandContext,
+  node: StreamNode,
+  target: vscode.Uri,
+): Promise<number | undefined> {
   const { stream } = node;
   const source = context.sourceOf(connectionNodeOf(node).name);
-  // Events do not name their HSM, so the file must.
-  const name = `${hsmIdIn(stream.name) ?? stream.name}.log`;
-  const target = await askForTarget(
-    vscode.l10n.t('Download stream'),
-    proposeFolder(undefined),
-    name,
-  );
-  if (target === undefined) return;
-  if (target.scheme !== 'file') {
-    const refusal = vscode.l10n.t(
-      'A stream can be downloaded only to a disk of the computer that runs this extension. Choose another folder.',
-    );
-    throw new HumanError(withLeftoverNote(refusal, target), 'retry');
-  }
-  const count = await withCancellableProgress(
+  return withCancellableProgress(
     vscode.l10n.t('Downloading {0}', stream.name),
     async (signal, progress) => {
       try {
@@ -46,16 +108,14 @@ export const downloadStream: CommandFactory = (context) => async (chosen?: Strea
             ),
         });
       } catch (error) {
-        if (signal.aborted) return undefined;
-        throw error;
+        if (!signal.aborted) throw error;
+        const message = vscode.l10n.t(
+          '{0} was not saved: the download was cancelled.',
+          baseName(target),
+        );
+        void vscode.window.showInformationMessage(withoutLinks(message));
+        return undefined;
       }
     },
   );
-  if (count === undefined) {
-    const message = vscode.l10n.t(
-      '{0} was not saved: the download was cancelled.',
-      baseName(target),
-    );
-    void vscode.window.showInformationMessage(withoutLinks(message));
-  } else await offerToOpenEvents(target, count);
-};
+}

@@ -25,13 +25,33 @@ function listOf(
     nameOf: identity,
     keyOf: identity,
     favourites: () => favourites,
-    filter,
+    choices: { filter },
     logError: (error) => reported.push(error),
   });
   return { list, lookups, reported };
 }
 
 describe('a list of the tree', () => {
+  it('lists as many pages after a reset as before it, and no more', async () => {
+    const { list } = listOf(['a', 'b', 'c', 'd', 'e'], []);
+    await list.loadVisible();
+    await list.loadMore();
+    list.reset();
+    assert.deepEqual((await list.loadVisible()).items, ['a', 'b', 'c', 'd']);
+    assert.equal(list.hasMore, true);
+  });
+
+  it('keeps the pages of a filter’s search through a reset, but not for another filter', async () => {
+    const { list } = listOf(['a', 'b', 'xy1', 'xy2', 'xy3', 'xy4', 'xy5'], []);
+    list.setFilter('x');
+    await list.loadVisible();
+    await list.loadMore();
+    list.reset();
+    assert.deepEqual((await list.loadVisible()).items, ['xy1', 'xy2', 'xy3', 'xy4']);
+    list.setFilter('xy');
+    assert.deepEqual((await list.loadVisible()).items, ['xy1', 'xy2']);
+  });
+
   it('shows its favourites first and once each, including those not loaded yet', async () => {
     const { list, lookups } = listOf(['a', 'b', 'c', 'd', 'dd'], ['b', 'd']);
     assert.deepEqual((await list.loadVisible()).items, ['b', 'd', 'a']);
