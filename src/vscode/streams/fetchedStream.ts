@@ -32,6 +32,8 @@ export class FetchedStream extends FetchedLog {
   /** The pagination token for the previous page; undefined to request it by time. */
   private olderToken: string | undefined;
   private isOpen = true;
+  /** Whether `checkStart` is waiting for its answer, or has had one. */
+  private isStartChecked = false;
 
   get text(): string {
     return this.fetched.text;
@@ -57,6 +59,45 @@ export class FetchedStream extends FetchedLog {
     return this.enqueue(cancelled, async (signal) => {
       if (this.hasOlder) await this.addPage(signal);
     });
+  }
+
+  /**
+   * Asks whether anything precedes a first page that was not full. Such a page proves nothing: AWS marks the start
+   * only in its answer to the next request. Adds no events, and no other fetch waits for it.
+   * @returns whether the stream has turned out to be whole
+   */
+  async checkStart(): Promise<boolean> {
+    const isShort = this.isLoaded && this.hasOlder && this.eventCount < firstPageEvents;
+    if (!isShort || this.hasFailed || this.isStartChecked) return false;
+    this.isStartChecked = true;
+    const { olderGap: gap, olderToken: token } = this;
+    const readAt = this.nowMs();
+    try {
+      const page = await this.peekOlder(this.fetchSignal(undefined));
+      if (page?.events.length !== 0 || page.next !== undefined) return false;
+      await this.enqueue(undefined, () => {
+        // Another fetch may have moved on meanwhile.
+        if (this.hasOlder && gap === this.olderGap && token === this.olderToken)
+          this.takeStart(page, readAt);
+        return Promise.resolve();
+      });
+      return !this.hasOlder;
+    } catch (error) {
+      this.isStartChecked = false;
+      throw error;
+    }
+  }
+
+  private async peekOlder(signal: AbortSignal): Promise<EventPage | undefined> {
+    for await (const page of this.pages({ ...this.olderRequest, pageEvents: 1 }, signal))
+      return page;
+    return undefined;
+  }
+
+  private takeStart(lastPage: EventPage, readAt: number): void {
+    this.cachePage(this.olderGap, 'high', lastPage, readAt);
+    this.touch();
+    this.rememberExtent();
   }
 
   /**
@@ -122,24 +163,35 @@ export class FetchedStream extends FetchedLog {
   /** Prepends the next older page that has events, if any. */
   private async addPage(signal: AbortSignal): Promise<void> {
     try {
-      await this.addFrom(this.olderToken, signal);
+      await this.addOlder(signal);
     } catch (error) {
       if (!(error instanceof HumanError) || error.nature !== 'pageTokenLost') throw error;
       // Pagination tokens expire after a day.
       this.olderToken = undefined;
-      await this.addFrom(undefined, signal);
+      await this.addOlder(signal);
     }
+    this.rememberExtent();
+  }
+
+  private rememberExtent(): void {
     if (this.isOpen) this.store.extents.remember(this.address, this.loadedFrom);
   }
 
-  private async addFrom(token: string | undefined, signal: AbortSignal): Promise<void> {
+  /** Asks for what precedes the oldest fetched event. */
+  private get olderRequest(): Omit<StreamReadOptions, 'signal'> {
+    const { olderGap, olderToken } = this;
+    return olderToken === undefined
+      ? { direction: 'older', range: { from: 0, to: olderGap.to } }
+      : { direction: 'older', from: olderToken };
+  }
+
+  private async addOlder(signal: AbortSignal): Promise<void> {
     const gap = this.olderGap;
-    const byTime = token === undefined;
-    const begin = byTime ? { range: { from: 0, to: gap.to } } : { from: token };
+    const byTime = this.olderToken === undefined;
     const dropKnown = createKnownEventFilter(byTime ? gap.high.pending : []);
     let readAt = this.nowMs();
     const size = this.eventCount === 0 ? { pageEvents: firstPageEvents } : {};
-    for await (const page of this.pages({ direction: 'older', ...begin, ...size }, signal)) {
+    for await (const page of this.pages({ ...this.olderRequest, ...size }, signal)) {
       // A request by time returns the boundary millisecond again.
       if (byTime && this.olderToken === undefined) gap.high.pending = [];
       this.olderToken = page.next;

@@ -42,6 +42,7 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     this.owners.onDidOpen((uri) => {
       const stream = this.streams.get(uri.toString());
       if (stream?.isLoaded === true && this.closed.has(stream)) this.fetchForTab(uri);
+      else this.checkStart(uri);
     });
     this.owners.onDidClose((uri) => {
       const stream = this.streams.get(uri.toString());
@@ -66,9 +67,11 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     const stream = this.require(uri);
     if (stream.isLoaded && stream.isOutdated && !this.owners.isShown(uri))
       return this.reload(uri, signal);
+    const isFirst = !stream.isLoaded;
     // The user may have clicked Try Again on a tab that VS Code could not open.
-    if (!stream.isLoaded) this.access.allowPrompts();
+    if (isFirst) this.access.allowPrompts();
     await stream.load(signal);
+    if (isFirst) this.checkStart(uri);
     return stream;
   }
 
@@ -144,6 +147,18 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     });
   }
 
+  /** Finds out in the background whether a tab has its whole stream. If that fails, it still offers older events. */
+  private checkStart(uri: vscode.Uri): void {
+    const stream = this.streams.get(uri.toString());
+    if (!(stream instanceof FetchedStream) || !this.owners.isShown(uri)) return;
+    stream.checkStart().then(
+      (isWhole) => isWhole && this.notifyChanged(uri),
+      (error: unknown) => {
+        if (!isCancellation(error) && !(error instanceof HumanError)) this.logError(error);
+      },
+    );
+  }
+
   private create(address: StreamAddress): FetchedLog {
     const Fetched = address.range === undefined ? FetchedStream : FetchedTimeRange;
     const { checkedSource } = new PinnedConnection(
@@ -172,7 +187,9 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     stream.failure = undefined;
     this.closed.delete(stream);
     try {
-      return await fetch(stream, signal);
+      const result = await fetch(stream, signal);
+      this.checkStart(uri);
+      return result;
     } catch (error) {
       // What went wrong with other settings does not hold once their edit is undone.
       const isOwn = !signal.aborted && !isOutdated && !stream.isOutdated;

@@ -150,7 +150,10 @@ describeTabKind('a raw stream', (lab) => {
       await lens(/The connection has changed\. Run Reload Stream/).waitFor();
       await waitForEvents(6);
       await window().runCommand('CloudHSM: Reload Stream');
-      await lens(/newest 2 events/).waitFor();
+      await window()
+        .page.locator('.codelens-decoration', { hasText: /^2\sevents/ })
+        .last()
+        .waitFor();
       await status('Not up to date').waitFor({ state: 'hidden' });
     },
   };

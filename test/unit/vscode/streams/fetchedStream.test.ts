@@ -52,6 +52,90 @@ describe('a stream that is open', () => {
     assert.equal(fetched.text, text(stored));
   });
 
+  describe('whose first page is not full', () => {
+    it('is whole only once a second request has said so, and after a reload too', async () => {
+      const source = new MemorySource(events(20), 2000);
+      const fetched = open(source);
+      await fetched.load();
+      assert.deepEqual([fetched.hasOlder, source.requestCount], [true, 1]);
+      assert.equal(await fetched.checkStart(), true);
+      assert.deepEqual([fetched.hasOlder, source.requestCount], [false, 2]);
+      await reopen();
+      const restored = open(source);
+      await restored.load();
+      assert.deepEqual([restored.hasOlder, restored.text], [false, text(events(20))]);
+    });
+
+    it('stays a part if there are older events, asks once, and loses none of them', async () => {
+      const source = new MemorySource(events(20), 7);
+      const fetched = open(source);
+      await fetched.load();
+      for (let time = 0; time < 2; time++) assert.equal(await fetched.checkStart(), false);
+      assert.deepEqual([fetched.hasOlder, fetched.eventCount, source.requestCount], [true, 7, 2]);
+      while ((await fetched.loadOlder()) > 0);
+      assert.equal(fetched.text, text(events(20)));
+    });
+
+    it('stays a part after an empty page that is not the last', async () => {
+      const source = new MemorySource(events(20), 7);
+      const fetched = open({
+        ...emptyListings,
+        async *read(stream, options) {
+          if (options.from !== undefined) yield { events: [], next: options.from };
+          yield* source.read(stream, options);
+        },
+      });
+      await fetched.load();
+      assert.deepEqual([await fetched.checkStart(), fetched.hasOlder], [false, true]);
+    });
+
+    it('stays a part if that request fails, and can ask again after a reload', async () => {
+      const source = new MemorySource(events(20), 2000);
+      const fetched = open(source);
+      await fetched.load();
+      source.beforePage = () => Promise.reject(new HumanError('Not now.'));
+      await assert.rejects(fetched.checkStart(), /Not now/);
+      assert.deepEqual([fetched.hasOlder, fetched.notice], [true, undefined]);
+      source.beforePage = () => undefined;
+      await reopen();
+      const restored = open({
+        ...emptyListings,
+        // As `StreamPager` does, this passes on a single empty page only if it is the last.
+        async *read(stream, options) {
+          for await (const page of source.read(stream, options))
+            if (page.events.length > 0 || page.next === undefined) yield page;
+        },
+      });
+      await restored.load();
+      assert.equal(await restored.checkStart(), true);
+      assert.equal(restored.text, text(events(20)));
+    });
+
+    it('fetches newer events while that request waits, which ends with the tab', async () => {
+      const source = new MemorySource(events(20), 2000);
+      const fetched = open(source);
+      await fetched.load();
+      let answer = (): void => undefined;
+      const held = new Promise<void>((resolve) => (answer = resolve));
+      source.beforePage = (page) => (page === 2 ? held : undefined);
+      const checked = fetched.checkStart();
+      source.add(events(1, 20));
+      assert.equal(await fetched.loadNewer(), 1);
+      fetched.stopFetching();
+      answer();
+      await assert.rejects(checked, { name: 'AbortError' });
+      assert.equal(await fetched.checkStart(), true);
+      assert.equal(fetched.text, text(events(21)));
+    });
+  });
+
+  it('does not look for its start after a full first page', async () => {
+    const source = new MemorySource(events(250), 2000);
+    const fetched = open(source);
+    await fetched.load();
+    assert.deepEqual([await fetched.checkStart(), source.requestCount], [false, 1]);
+  });
+
   it('adds newer events without duplicates or omissions', async () => {
     const stored = events(50);
     // Two identical events, and others in the same millisecond.
