@@ -63,6 +63,9 @@ export class RawLogLenses implements vscode.CodeLensProvider {
       stream.notice === undefined
         ? []
         : [link(`$(warning) ${plainLabel(stream.notice, 400)}`, 'cloudhsm.openNewerEvents')];
+    // The links need two rows in a window of 1,280 pixels. A notice fills one, and a click on it fetches newer events.
+    const upperRow = notices.length > 0 ? notices : [...older, newer];
+    const lowerRow = notices.length > 0 ? [...older, ...views] : views;
     return [
       ...at(
         0,
@@ -71,7 +74,9 @@ export class RawLogLenses implements vscode.CodeLensProvider {
         ...older,
         ...views,
       ),
-      ...at(lineCount - 1, ...notices, ...older, newer, ...views),
+      // The text ends with two empty lines.
+      ...at(Math.max(0, lineCount - 2), ...upperRow),
+      ...at(lineCount - 1, ...lowerRow),
     ];
   }
 }

@@ -46,7 +46,7 @@ async function lenses(fetched: FetchedDocument | undefined) {
   const provider = new RawLogLenses(() => fetched, never);
   const { lineCount } = document;
   return provider.provideCodeLenses(document).map(({ range, command }) => ({
-    atEnd: range.start.line === lineCount - 1,
+    atEnd: range.start.line >= lineCount - 2,
     title: command?.title ?? '',
     command: command?.command,
   }));

@@ -32,32 +32,59 @@ describe('the tab of a raw stream', () => {
     'cloudhsm.showSample': false,
     'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
   });
-  const window = useWindow(() => ({ settings: settings() }));
+  const window = useWindow(() => ({ settings: settings(), size: { width: 1280, height: 800 } }));
   const status = (text: string): Locator =>
     window().page.locator('.statusbar-item', { hasText: text });
 
-  async function openStream(): Promise<void> {
+  async function openStream(name = 'hsm-abcdefghij3'): Promise<void> {
     await window().showSideBar('CloudHSM');
     await window().expandTreeRow('prod');
     await window().expandTreeRow('cluster-abcdefghij3');
-    await (await window().treeRow('hsm-abcdefghij3')).click({ button: 'right' });
+    await (await window().treeRow(name)).click({ button: 'right' });
     await window()
       .page.getByRole('menuitem', { name: 'Open Stream as Raw Text' })
       .click({ delay: 200 });
-    await window().waitForEditor('hsm-abcdefghij3');
+    await window().waitForEditor(name);
   }
 
   it('has a lens that opens the Findings of its cluster', async () => {
     await openStream();
-    const lens = window().page.locator('.codelens-decoration a:visible', { hasText: 'findings' });
-    await lens.first().waitFor();
+    const link = window().page.locator('.codelens-decoration a:visible', { hasText: 'findings' });
+    await link.first().waitFor();
     await takePicture(window(), 'stream-lenses');
-    await lens.first().click();
+    await link.first().click();
     await window().page.locator('.tab.active', { hasText: 'cluster-abcdefghij3' }).waitFor();
     const { page } = new ExplorerPage(window);
     await page.getByRole('tab', { name: /^Findings/, selected: true }).waitFor();
     await page.getByText('was refused 10 times').locator('visible=true').first().waitFor();
     await status('Open older events').waitFor({ state: 'hidden' });
+  });
+
+  const lens = (text: string): Locator =>
+    window().page.locator('.codelens-decoration:visible', { hasText: text }).last();
+
+  it('has all links below its text in sight, beside the sidebar', async () => {
+    await openStream();
+    await lens('10 failed').waitFor();
+    const scrollBar = window().page.locator('.editor-instance .scrollbar.vertical').first();
+    const edge = (await scrollBar.boundingBox())!;
+    for (const text of ['Open older events', 'Fetch newer', 'findings', 'Open log decoded']) {
+      const link = (await lens(text).locator('a', { hasText: text }).boundingBox())!;
+      assert.ok(link.x + link.width <= edge.x, text);
+      assert.ok(link.y + link.height <= edge.y + edge.height, text);
+    }
+  });
+
+  it('shows a short stream at once, and calls it whole when AWS has said so', async () => {
+    const name = 'hsm-abcdefghij4';
+    endpoint.store.seed('/aws/cloudhsm/cluster-abcdefghij3', name, stored.slice(0, 2));
+    const answer = endpoint.faults.hold({ operation: 'GetLogEvents', after: 1 });
+    await openStream(name);
+    await status('Open older events').waitFor();
+    answer();
+    await lens('The stream begins here').waitFor();
+    await status('Open older events').waitFor({ state: 'hidden' });
+    await lens('older').waitFor({ state: 'hidden' });
   });
 
   it('offers older events if the fetched ones have no earlier failure, and goes to the nearest', async () => {
