@@ -20,6 +20,7 @@ import type { CommandFactory, CommandContext } from './context';
 import { withCancellableProgress } from '../ui/progress';
 import { offerRemedy } from '../ui/remedies';
 import { pickStreamRow } from './pickers/rowPick';
+import { type Alternative, LongStreamQuestion } from './longStreamQuestion';
 import { activeTabUri, allTabs, sameUri, textTabUris } from '../platform/openTexts';
 import { rowUri } from './views/explorerTarget';
 import type { CommandId } from '../platform/commandIds';
@@ -155,10 +156,30 @@ function newerEventsMessage(count: number): string {
     : vscode.l10n.t('{0} newer events came in.', count);
 }
 
-/** Prepends a page of older events to each stream in the document. */
-export const openOlderEvents: CommandFactory = (context) => async (target?: vscode.Uri) => {
-  const targets = findStreamUris(context.streams, target);
-  await context.streams.owners.during(targets, () => fetchOlderEvents(context, targets));
+/**
+ * Prepends a page of older events to each stream in the document. VS Code goes over the whole text for every page,
+ * so a press is dropped while an earlier one still runs.
+ */
+export const openOlderEvents: CommandFactory = (context) => {
+  const running = new Set<string>();
+  const question = new LongStreamQuestion(context);
+  return async (target?: vscode.Uri) => {
+    const targets = findStreamUris(context.streams, target);
+    const keys = targets.map(String);
+    if (keys.some((key) => running.has(key))) return;
+    for (const key of keys) running.add(key);
+    let alternative: Alternative | undefined;
+    try {
+      const answer = await question.ask(targets);
+      if (answer === 'goOn')
+        await context.streams.owners.during(targets, () => fetchOlderEvents(context, targets));
+      else alternative = answer;
+    } finally {
+      for (const key of keys) running.delete(key);
+    }
+    // A download can take long, and does not change the document.
+    await alternative?.();
+  };
 };
 
 /**

@@ -117,7 +117,8 @@ describe('pages of older events in a raw stream', () => {
       for (const { range, text } of event.document === document ? event.contentChanges : [])
         linesBelow.push(document.lineCount - range.start.line - text.split('\n').length);
     });
-    await Promise.all([openOlder(), openOlder()]);
+    await openOlder();
+    await openOlder();
     const whole = joinMessages(stored);
     await until('the document has the stored text', () => document.getText() === whole);
     listener.dispose();
@@ -129,6 +130,75 @@ describe('pages of older events in a raw stream', () => {
     await saving;
     const saved = await readFile(copy.fsPath, 'utf8');
     assert.ok(saved !== '' && whole.endsWith(saved), 'the copy does not end as the stored text');
+  });
+
+  async function openStream(events: typeof stored): Promise<vscode.TextDocument> {
+    const stream = newStream();
+    endpoint.store.seed(logGroup, stream, events);
+    const uri = streamUri({ connection, logGroup, stream });
+    return (await vscode.window.showTextDocument(uri, { preview: false })).document;
+  }
+
+  const openOlderIn = ({ uri }: vscode.TextDocument) =>
+    vscode.commands.executeCommand('cloudhsm.openOlderEvents', uri);
+
+  function countPageRequests(): number {
+    return endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length;
+  }
+
+  it('are not queued: a press is dropped while one for the same stream runs', async () => {
+    const documents = [await openStream(stored), await openStream(stored)];
+    const [first, second] = documents as [vscode.TextDocument, vscode.TextDocument];
+    const before = countPageRequests();
+    await Promise.all([first, first, second, first].map(openOlderIn));
+    assert.equal(countPageRequests() - before, 2);
+    await openOlderIn(first);
+    assert.equal(countPageRequests() - before, 3);
+  });
+
+  it('need consent once above 150,000 lines, where a download or the decoded stream is offered', async () => {
+    // A page holds about 50 of these, with 100,000 lines.
+    const tall = stored
+      .slice(0, 250)
+      .map((event) => ({ ...event, message: event.message + '\nremark: x'.repeat(2000) }));
+    const document = await openStream(tall);
+    const answers = [undefined, 'Download Stream…', 'Open Stream Decoded', 'Open Older Events'];
+    let questions = 0;
+    stubPrompt('showWarningMessage', (_text: string, _options: unknown, ...buttons: string[]) => {
+      const answer = answers[questions++];
+      return buttons.find((button) => button === answer);
+    });
+    const copy = await writeWorkspaceFile('pages-download.log', '');
+    stubPrompt('showSaveDialog', () => copy);
+    stubPrompt('showInformationMessage', () => undefined);
+
+    await openOlderIn(document);
+    const { lineCount } = document;
+    assert.ok(lineCount > 150_000, `${lineCount} lines`);
+    assert.equal(questions, 0);
+    const requests = countPageRequests();
+    await openOlderIn(document);
+    assert.deepEqual([questions, countPageRequests()], [1, requests]);
+    await openOlderIn(document);
+    assert.ok(
+      (await readFile(copy.fsPath, 'utf8')) === joinMessages(tall),
+      'the download is whole',
+    );
+    await openOlderIn(document);
+    const { tabGroups } = vscode.window;
+    await until(
+      'the explorer opens',
+      () => tabGroups.activeTabGroup.activeTab?.input instanceof vscode.TabInputCustom,
+    );
+    assert.equal(document.lineCount, lineCount);
+
+    await vscode.window.showTextDocument(document);
+    for (let page = 0; page < 2; page++) {
+      const before = document.lineCount;
+      await openOlderIn(document);
+      assert.ok(document.lineCount > before);
+    }
+    assert.equal(questions, answers.length);
   });
 
   /** Hides a stream's tab while its only older page arrives. */
