@@ -65,7 +65,7 @@ export interface PageNote {
   readonly mayBeCut?: boolean;
   /** Whether a small window keeps it, as it does a warning. */
   readonly isAlwaysShown?: boolean;
-  /** Whether it comes and goes so often that a screen reader should not announce it. */
+  /** Whether it comes and goes so often that it must move nothing, and a screen reader should not announce it. */
   readonly isTransient?: boolean;
   /** Whether the Findings view says this itself, in place of the coverage line. */
   readonly isOnFindings?: boolean;
@@ -223,6 +223,8 @@ export interface EventLineView {
   readonly fullTime: string;
   readonly who: RichText;
   readonly what: RichText;
+  /** For the tooltip, one for each opcode among its events: `CN_LOGIN: User login`. */
+  readonly opcodes?: readonly string[];
   /** `79×` and `since 03:05:07, every 7 s` */
   readonly repeated?: { readonly times: string; readonly content: string };
   readonly hsms: readonly { readonly name: string; readonly title: string }[];

@@ -29,14 +29,20 @@ const deletionWording = {
   note: 'AWS lists this opcode for session keys, but older logs use it for persistent keys too.',
 };
 
+/** An opcode by its name, with words that hold for any key unless that is known to be a session key. */
+export function opcodeOfName(name: string, keyKind?: KeyEntry['kind']): Opcode | undefined {
+  const opcode = opcodeByName(name);
+  return opcode?.command === 'destroy-key' && keyKind !== 'session'
+    ? { ...opcode, ...deletionWording }
+    : opcode;
+}
+
 /**
  * An event's opcode, reworded where the reference says too little or too much for this event.
  * @param keyKind see `findDestroyedKind`
  */
 export function opcodeOfEvent(event: AuditEvent, keyKind?: KeyEntry['kind']): Opcode | undefined {
-  const opcode = opcodeByName(fieldOf(event, 'opcode')?.name ?? '');
-  if (opcode?.command === 'destroy-key' && keyKind !== 'session')
-    return { ...opcode, ...deletionWording };
+  const opcode = opcodeOfName(fieldOf(event, 'opcode')?.name ?? '', keyKind);
   const operation = parseShareOperation(fieldOf(event, 'operation')?.value);
   return opcode?.verb === 'share' && operation ? { ...opcode, ...shareWording[operation] } : opcode;
 }

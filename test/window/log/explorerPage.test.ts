@@ -75,6 +75,17 @@ describe("the explorer's page in a browser of its own", () => {
 
   const row = (text: string) => page.locator('.rows .row', { hasText: text });
 
+  it('lists a row’s opcodes in the tooltip of its sentence', async () => {
+    await open();
+    const opcodes = ['CN_BACKUP_BEGIN: Backup start', 'CN_BACKUP_END: Backup end'];
+    await show(
+      {},
+      incidentLines.map((line) => ({ ...line, opcodes })),
+    );
+    const title = await row('Backup').locator('.what').getAttribute('title');
+    assert.deepEqual(title?.split('\n').slice(1), opcodes);
+  });
+
   for (const theme of ['dark', 'light', 'high contrast'] as const) {
     it(`lays out its table, details, filters and summary at three widths in ${theme}`, async () => {
       for (const width of [700, 930, 1500]) {

@@ -3,6 +3,9 @@ import { shortHsm } from '../../../log/syntax/hsmId';
 import { formatTableCell } from '../../../log/export/decodedCell';
 import type { EventColumn } from '../../../log/export/decodedColumns';
 import { OutcomeCode } from '../../../log/event/outcome';
+import { certificateOperationByName } from '../../../log/reference/certificateEvents';
+import { opcodeByStem } from '../../../log/reference/opcodes';
+import { opcodeOfName } from '../../../cluster/describe/eventOpcode';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { printable } from '../../../log/text/printable';
 import type { TimeFormatter } from '../timeFormatter';
@@ -45,7 +48,9 @@ export function buildFoldLine(context: TableContext, fold: number, isOpen: boole
   const state = line.count === 1 ? 'none' : isOpen ? 'open' : 'closed';
   const view = buildEventLine(context, line.representative, line.kind, what, line.hsms, repeated);
   const firstId = eventIdAt(context.logs, folds.events, folds.firstPosition(fold));
-  return markIncident({ ...view, fold: state, firstId }, context.incidentMarks.inFold(folds, fold));
+  const opcodes = describeOpcodes([line.kind, ...line.kinds]);
+  const incident = context.incidentMarks.inFold(folds, fold);
+  return markIncident({ ...view, opcodes, fold: state, firstId }, incident);
 }
 
 /** The line for one event inside an open fold. */
@@ -56,7 +61,21 @@ export function buildInnerLine(context: TableContext, event: number): EventLineV
   if (kind === undefined) throw new RangeError(`no event ${event}`);
   const what = describeEventAt(context, position, kind);
   const view = buildEventLine(context, position, kind, what, [kind.hsm], undefined);
-  return markIncident({ ...view, fold: 'inner' }, context.incidentMarks.at(position));
+  const opcodes = describeOpcodes([kind]);
+  return markIncident({ ...view, opcodes, fold: 'inner' }, context.incidentMarks.at(position));
+}
+
+/** Names each opcode once, with its short meaning. */
+function describeOpcodes(kinds: readonly EventKind[]): readonly string[] {
+  const byName = new Map(kinds.map(({ facts }) => [facts.opcode ?? '', facts]));
+  byName.delete('');
+  return Array.from(byName, ([name, facts]) => {
+    const known = facts.isCertificate
+      ? certificateOperationByName(name)
+      : (opcodeOfName(name) ?? opcodeByStem(name));
+    const meaning = known === undefined ? l10n.t('Unknown opcode') : l10n.t(known.short);
+    return `${printable(name, 64)}: ${meaning}`;
+  });
 }
 
 function markIncident(line: EventLineView, located: LocatedIncident | undefined): EventLineView {

@@ -28,6 +28,8 @@ export interface FoldSummary extends InclusiveUsecsRange {
   readonly rounds: number;
   readonly counted: Uint32Array;
   readonly hsms: readonly string[];
+  /** The kinds of all its events, in order of first occurrence. */
+  readonly kinds: readonly EventKind[];
   /** All commands in the line, if its actions differ. */
   readonly mixed: ReadonlySet<ReplayCommand> | undefined;
 }
@@ -73,6 +75,7 @@ export function summariseFold(
     counted,
     // The HSM that executed the command comes first.
     hsms: [...new Set([kind.hsm, ...hsms])],
+    kinds: all,
     mixed,
     from: events.usecsAt(whole[from] ?? 0),
     to: events.usecsAt(whole[to - 1] ?? 0),

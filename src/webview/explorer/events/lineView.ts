@@ -108,6 +108,7 @@ function eventCells(
     fullTime,
     who,
     what,
+    opcodes = [],
     repeated,
     hsms,
     missing = [],
@@ -134,7 +135,12 @@ function eventCells(
     cell('mark', '', ...mark),
     cell('time', fullTime, time, ...flag),
     cell('who', toPlainText(who), ...renderRichText(who, host, false)),
-    cell('what', toPlainText(what), ...sentenceSpans(what, host), ...times),
+    cell(
+      'what',
+      [toPlainText(what), ...opcodes].join('\n'),
+      ...sentenceSpans(what, host),
+      ...times,
+    ),
     cell(
       'hsms',
       [...hsms, ...missing].map(({ title }) => title).join('\n'),

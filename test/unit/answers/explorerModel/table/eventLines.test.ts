@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict';
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
-import { loginOf } from '../../../../extension/auditTexts';
-import { eventLinesOf, exploredText, textOf } from '../../../../fixtures/exploredCluster';
+import { auditText, certificateText, loginOf } from '../../../../extension/auditTexts';
+import { scriptedLogs } from '../../../../fixtures/cluster/scriptedLog';
+import {
+  eventLinesOf,
+  exploredLogs,
+  exploredText,
+  textOf,
+} from '../../../../fixtures/exploredCluster';
 
 /** Logins a minute apart from 09:00. A name that ends in `?` has lost its time. */
 function logins(...names: readonly string[]): ExplorerModel {
@@ -32,6 +38,33 @@ describe('an event without a time in the explorer', () => {
   it('does not give its folded row a start time taken from another event', () => {
     const model = logins('alice', 'bob?', 'bob', 'bob');
     assert.equal(model.copy([1]), '2 March 2026, 09:03:00.000000 UTC\tbob\tLogged in (3×)\thsm-a');
+  });
+});
+
+describe('the opcodes of a row', () => {
+  const opcodesOf = (model: ExplorerModel) => eventLinesOf(model).map(({ opcodes }) => opcodes);
+  const withOpcode = (name: string) =>
+    opcodesOf(exploredText(auditText({ opcode: { name, code: 0x999 } })));
+
+  it('are those of all its events, each once, and an inner row has its own', () => {
+    const lines = ['0 a 1.1 BACKUP_BEGIN', '1 a 1.1 BACKUP_END'];
+    const model = exploredLogs(scriptedLogs(...lines));
+    const [begin, end] = ['CN_BACKUP_BEGIN: Backup start', 'CN_BACKUP_END: Backup end'];
+    assert.deepEqual(opcodesOf(model), [[begin, end]]);
+    model.fold(1, true);
+    assert.deepEqual(opcodesOf(model).slice(1), [[end], [begin]]);
+    assert.deepEqual(opcodesOf(logins('bob', 'bob')), [['CN_LOGIN: User login']]);
+  });
+
+  it('do not call a deleted key a session key', () => {
+    assert.deepEqual(withOpcode('CN_DESTROY_OBJECT'), [['CN_DESTROY_OBJECT: Delete key']]);
+  });
+
+  it('include an unknown one, and the operation of a certificate event', () => {
+    assert.deepEqual(withOpcode('CN_NEW_THING'), [['CN_NEW_THING: Unknown opcode']]);
+    assert.deepEqual(opcodesOf(exploredText(certificateText)), [
+      ['CreateObject: Store certificate'],
+    ]);
   });
 });
 
