@@ -59,6 +59,8 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   /** Resolves once no tab is being replaced. */
   private replacing: Promise<unknown> = Promise.resolve();
 
+  /** The open tabs. The most recently active comes last. */
+  private readonly recent = new Set<ExplorerTab>();
   /** The tab that the user last left for a raw text, by the text's URI. */
   private readonly origins = new Map<string, ExplorerTab>();
 
@@ -167,9 +169,12 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   resolveCustomEditor(document: ExplorerDocument, panel: vscode.WebviewPanel): void {
     const { uri } = document;
     const { request = {}, inherited } = this.openings.get(uri.toString()) ?? {};
+    // VS Code does not say which tab was split.
+    const original = [...this.recent].findLast((one) => sameUri(one.document.uri, uri));
     this.openings.delete(uri.toString());
     const tab = new ExplorerTab(panel, document, this.host, {
       inherited,
+      splitState: original?.pageState,
       saveState: (state) =>
         this.states.set({ uri: uri.toString(), column: panel.viewColumn }, state),
       showCluster: (wanted) => this.show(explorerUri(document.address), wanted, panel.viewColumn),
@@ -177,6 +182,10 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     this.refreshIfUnshown(tab);
     tab.open(request);
     this.tabs.set(panel, tab);
+    this.recent.add(tab);
+    panel.onDidChangeViewState(() => {
+      if (panel.active && this.recent.delete(tab)) this.recent.add(tab);
+    });
     const followed = this.host.knownListings.follow(uri, document.source.loading);
     this.listHsms(tab).catch((error: unknown) => {
       if (!tab.isClosed && !(error instanceof HumanError)) this.host.logError(error);
@@ -184,6 +193,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     panel.onDidDispose(() => {
       followed.dispose();
       this.tabs.delete(panel);
+      this.recent.delete(tab);
       for (const [text, origin] of this.origins) if (origin === tab) this.origins.delete(text);
       tab.dispose();
     });

@@ -53,6 +53,8 @@ const debounceMs = 500;
 export interface TabEditor {
   /** The state of the tab that this one replaces. */
   readonly inherited: PageState | undefined;
+  /** That of an open tab with the same address. It applies unless this tab turns out to have its own. */
+  readonly splitState: PageState | undefined;
   readonly saveState: (state: PageState) => void;
   /** Opens or reveals the tab of the whole cluster. */
   readonly showCluster: (request: TabRequest) => Promise<void>;
@@ -222,6 +224,11 @@ export class ExplorerTab implements vscode.Disposable {
 
   get isClosed(): boolean {
     return this.closed.aborted;
+  }
+
+  /** What a split of this tab begins with. */
+  get pageState(): PageState | undefined {
+    return this.state && { ...this.state, search: this.searchText };
   }
 
   /** The latest search as it was typed, which may still be running. */
@@ -466,16 +473,17 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** @param saved the state that VS Code has kept for the page */
   private loadPage(saved: PageState | undefined): void {
-    const isRestored = this.isFirstLoad && saved !== undefined;
+    const split = this.state === undefined ? this.editor.splitState : undefined;
+    const restored = this.isFirstLoad ? (saved ?? split) : undefined;
     this.isReady = true;
     this.isFirstLoad = false;
-    const inherited = saved === undefined ? this.state : undefined;
+    const inherited = saved === undefined ? (this.state ?? restored) : undefined;
     this.outbox.send({ type: 'strings', strings: explorerStrings(), state: inherited });
     this.searches.seen = 0;
     this.notes.load();
     this.views.load(saved ?? inherited);
-    if (isRestored) {
-      this.restore(saved);
+    if (restored !== undefined) {
+      this.restore(restored);
       this.open(this.earlyRequest);
     } else this.show();
   }
@@ -528,7 +536,7 @@ export class ExplorerTab implements vscode.Disposable {
   private show(): void {
     this.live.showState();
     this.showTitle();
-    const isNew = this.isFirstLoad && this.state === undefined;
+    const isNew = this.isFirstLoad && (this.state ?? this.editor.splitState) === undefined;
     if (isNew && this.panel.visible && this.model.overview.lines > 0)
       this.outbox.send({ type: 'strings', strings: explorerStrings(), isEarly: true });
     else if (!this.isReady) return;
