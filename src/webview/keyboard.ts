@@ -9,7 +9,7 @@ const chordMs = 5000;
 
 /**
  * Takes the keys that a handler acts on. They must not reach the window, where VS Code runs its own
- * command for every key, even after `preventDefault`.
+ * command for every key, even after `preventDefault`. While an input method composes, every key is its own.
  */
 export function takeKeys(
   target: GlobalEventHandlers,
@@ -17,18 +17,30 @@ export function takeKeys(
   options?: AddEventListenerOptions,
 ): void {
   const listener = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || !handle(keyName(event), event)) return;
+    if (event.defaultPrevented || event.isComposing || !handle(keyName(event), event)) return;
     event.preventDefault();
     event.stopPropagation();
   };
   target.addEventListener('keydown', listener, options);
 }
 
-/** Leaves undo, redo and characters typed with AltGr to a text box. VS Code would block them, or run a command. */
+/**
+ * Leaves undo, redo, the keys of an input method and characters typed with AltGr to a text box. VS Code would block
+ * them, or run a command.
+ */
 export function keepEditingKeys(input: HTMLInputElement): void {
+  // On a Mac, these keys belong to the application's Edit menu, and VS Code's does not reach a page.
+  takeKeys(input, (key, { metaKey }) => {
+    const command = { 'Ctrl+Z': 'undo', 'Ctrl+Shift+Z': 'redo' }[key];
+    if (command === undefined || !metaKey || !isMac()) return false;
+    // oxlint-disable-next-line typescript/no-deprecated -- nothing else reaches a text box's own history
+    document.execCommand(command);
+    return true;
+  });
   input.addEventListener('keydown', (event) => {
     const isUndoOrRedo = ['Ctrl+Z', 'Ctrl+Shift+Z', 'Ctrl+Y'].includes(keyName(event));
-    if (isUndoOrRedo || event.getModifierState('AltGraph')) event.stopPropagation();
+    if (isUndoOrRedo || event.isComposing || event.getModifierState('AltGraph'))
+      event.stopPropagation();
   });
 }
 
@@ -36,14 +48,18 @@ export function keepEditingKeys(input: HTMLInputElement): void {
 export function leaveChords(): void {
   let waitsUntilMs = 0;
   const listener = (event: KeyboardEvent): void => {
-    if (['Control', 'Meta', 'Alt', 'Shift'].includes(event.key)) return;
+    if (event.isComposing || ['Control', 'Meta', 'Alt', 'Shift'].includes(event.key)) return;
     const isSecond = event.timeStamp < waitsUntilMs;
-    const hasModifier = /Macintosh|iPad/.test(navigator.userAgent) ? event.metaKey : event.ctrlKey;
+    const hasModifier = isMac() ? event.metaKey : event.ctrlKey;
     const isFirst = !isSecond && hasModifier && keyName(event) === 'Ctrl+K';
     waitsUntilMs = isFirst ? event.timeStamp + chordMs : 0;
     if (isSecond) event.preventDefault();
   };
   window.addEventListener('keydown', listener, { capture: true });
+}
+
+function isMac(): boolean {
+  return /Macintosh|iPad/.test(navigator.userAgent);
 }
 
 /**

@@ -63,6 +63,11 @@ describe('the keys that the pages take, and those that they leave to VS Code', (
     assert.deepEqual(await press(target, key), [], where);
   }
 
+  const pretendSystem = (system: string) =>
+    page.evaluate(
+      `void Object.defineProperty(navigator, 'userAgent', { value: '${system}', configurable: true })`,
+    );
+
   const selectedText = () => page.evaluate<string>('String(getSelection())');
 
   it('takes a plain key in each part of the explorer, but not with Ctrl, Cmd or Alt', async () => {
@@ -133,6 +138,35 @@ describe('the keys that the pages take, and those that they leave to VS Code', (
     assert.deepEqual(await press(search, 'Control+y', 'Meta+z'), []);
   });
 
+  // Chromium on Linux has no command for Cmd+Z, and neither has that of a Mac's desktop.
+  it('undoes and redoes by itself on a Mac', async () => {
+    const { sent } = await openExplorer();
+    await pretendSystem('Macintosh');
+    const search = page.getByRole('combobox');
+    await search.focus();
+    await page.keyboard.insertText('failed');
+    assert.deepEqual(await press(search, 'Meta+z'), []);
+    assert.deepEqual((await sent('search')).at(-1), { type: 'search', text: '', caret: 0 });
+    assert.deepEqual(await press(search, 'Meta+Shift+Z'), []);
+    assert.equal(await search.inputValue(), 'failed');
+  });
+
+  it('leaves every key to an input method while that composes', async () => {
+    await openExplorer();
+    const search = page.getByRole('combobox');
+    await search.focus();
+    const session = await page.context().newCDPSession(page);
+    for (const key of ['Enter', 'Escape', 'ArrowDown', 'F12']) {
+      await session.send('Input.imeSetComposition', {
+        text: 'か',
+        selectionStart: 1,
+        selectionEnd: 1,
+      });
+      assert.deepEqual(await press(search, key), [], key);
+      assert.equal(await page.locator('input:focus').count(), 1, key);
+    }
+  });
+
   it('knows a character typed with AltGr, and a shortcut on a Cyrillic layout', async () => {
     const { grid } = await openExplorer();
     for (const event of [
@@ -157,10 +191,8 @@ describe('the keys that the pages take, and those that they leave to VS Code', (
     for (const [system, own, other] of [
       ['Macintosh', 'Meta', 'Control'],
       ['X11; Linux', 'Control', 'Meta'],
-    ]) {
-      await page.evaluate(
-        `void Object.defineProperty(navigator, 'userAgent', { value: '${system}', configurable: true })`,
-      );
+    ] as const) {
+      await pretendSystem(system);
       for (const target of [grid, page.getByRole('combobox')]) {
         assert.deepEqual(await press(target, `${own}+k`, 'ArrowDown'), ['k', 'ArrowDown'], system);
         assert.deepEqual(await press(target, `${other}+k`, 'ArrowDown'), ['k'], system);
