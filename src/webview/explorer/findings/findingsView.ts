@@ -1,5 +1,6 @@
 import type {
   FindingsViewModel,
+  IncidentView,
   VerdictView,
 } from '../../../answers/explorerModel/findings/findingsViewModel';
 import {
@@ -149,7 +150,9 @@ class FindingsView implements PageView<ToFindings> {
   private renderNotice(note: PageNote): HTMLElement {
     const look = note.isWarning ? 'notice isWarning' : 'notice';
     const attributes = { class: look, 'data-key': note.action?.kind ?? '' };
-    return element('p', attributes, ...renderNote(note, this.host));
+    const notice = element('p', attributes, ...renderNote(note, this.host));
+    notice.classList.toggle('isTransient', note.isTransient === true);
+    return notice;
   }
 
   private renderSmallPrint(
@@ -171,12 +174,10 @@ class FindingsView implements PageView<ToFindings> {
   private renderOpen(context: RenderContext, findings: FindingsViewModel): readonly HTMLElement[] {
     const { verdict, failures, groups, chosen } = findings;
     const all = [...(verdict?.incidents.items ?? []), ...failures.items];
-    const idsOf = (group: string): readonly string[] =>
-      all.filter((one) => one.group === group && one.isOfVerdict).map(({ id }) => id);
-    this.checkboxes.reset(
-      context,
-      groups.flatMap(({ group }) => idsOf(group)),
-    );
+    const tickable = (group: string): readonly IncidentView[] =>
+      all.filter((one) => one.group === group && one.isOfVerdict);
+    const idsOf = (group: string): readonly string[] => tickable(group).map(({ id }) => id);
+    this.checkboxes.reset(context, verdict && groups.flatMap(({ group }) => tickable(group)));
     const sections = groups.map(({ group, title, note }, at) => {
       const header = element('header', { 'data-key': group }, element('h2', {}, title));
       if (idsOf(group).length > 0)

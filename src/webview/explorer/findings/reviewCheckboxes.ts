@@ -1,3 +1,4 @@
+import type { IncidentView } from '../../../answers/explorerModel/findings/findingsViewModel';
 import { takeKeys } from '../../keyboard';
 import { button, element, fillPlaceholders } from '../../rendering';
 import type { RenderContext } from './renderContext';
@@ -6,7 +7,9 @@ import type { RenderContext } from './renderContext';
 export class ReviewCheckboxes {
   private ticked: ReadonlySet<string> = new Set();
   /** The incidents that can be ticked, in the order of the page. */
-  private listed: readonly string[] = [];
+  private listed: readonly IncidentView[] = [];
+  /** The incidents that were ticked when their verdict was withdrawn, until the next one comes. */
+  private held: readonly IncidentView[] = [];
   /** The boxes in that order, each with the incidents that it stands for. */
   private readonly boxes = new Map<HTMLInputElement, readonly string[]>();
   /** Where a Shift-click's range begins. */
@@ -14,12 +17,20 @@ export class ReviewCheckboxes {
   readonly bar = element('div', { class: 'tickBar', 'data-key': 'ticks' });
   private context: RenderContext | undefined;
 
-  /** Begins a redraw. An incident that is no longer listed loses its tick, so that none is reviewed unseen. */
-  reset(context: RenderContext, ids: readonly string[]): void {
+  /**
+   * Begins a redraw. So that nothing is reviewed unseen, an incident loses its tick if it is no longer listed, or has
+   * grown while there was no verdict.
+   * @param incidents undefined while there is none, as after an event that came out of order
+   */
+  reset(context: RenderContext, incidents: readonly IncidentView[] | undefined): void {
+    const held = [...this.held, ...this.listed.filter(({ id }) => this.ticked.has(id))];
+    this.held = incidents === undefined ? held : [];
     this.context = context;
-    this.listed = ids;
+    this.listed = incidents ?? [];
     this.boxes.clear();
-    this.set([], false);
+    const sizes = new Set(held.map(formatSize));
+    const unchanged = this.listed.filter((one) => sizes.has(formatSize(one))).map(({ id }) => id);
+    this.set(unchanged, true);
   }
 
   /** A box for one incident, or for all of a group. */
@@ -28,10 +39,11 @@ export class ReviewCheckboxes {
     this.boxes.set(box, ids);
     this.show(box, ids);
     box.addEventListener('click', ({ shiftKey }) => {
-      const ends = [...ids, shiftKey ? this.anchor : ''].map((id) => this.listed.indexOf(id));
+      const { listedIds } = this;
+      const ends = [...ids, shiftKey ? this.anchor : ''].map((id) => listedIds.indexOf(id));
       const known = ends.filter((at) => at >= 0);
       this.anchor = ids[0] ?? '';
-      this.set(this.listed.slice(Math.min(...known), Math.max(...known) + 1), box.checked);
+      this.set(listedIds.slice(Math.min(...known), Math.max(...known) + 1), box.checked);
     });
     takeKeys(box, (key) => {
       const boxes = [...this.boxes.keys()];
@@ -44,9 +56,13 @@ export class ReviewCheckboxes {
     return box;
   }
 
+  private get listedIds(): readonly string[] {
+    return this.listed.map(({ id }) => id);
+  }
+
   private set(ids: readonly string[], isTicked: boolean): void {
     const isKept = (id: string): boolean => (ids.includes(id) ? isTicked : this.ticked.has(id));
-    this.ticked = new Set(this.listed.filter(isKept));
+    this.ticked = new Set(this.listedIds.filter(isKept));
     for (const [box, own] of this.boxes) this.show(box, own);
     const label = fillPlaceholders(this.context?.strings.reviewTicked ?? '', this.ticked.size);
     const review = button(label, () => this.send(), { class: 'action primary' });
@@ -61,4 +77,9 @@ export class ReviewCheckboxes {
   private send(): void {
     if (this.ticked.size > 0) this.context?.send({ type: 'review', incidents: [...this.ticked] });
   }
+}
+
+/** Changes when an incident grows. The label of its link has the number of its events. */
+function formatSize({ id, level, steps, events }: IncidentView): string {
+  return JSON.stringify([id, level, steps.length, events?.label]);
 }
