@@ -84,7 +84,7 @@ describe('npm start', () => {
         .locator('.tab.active', { hasText: /^\s*hsm-a4tzqk7wnme(?!\.log)/ })
         .waitFor();
       await explorer.row('Login failed').waitFor();
-      await window.runCommand('CloudHSM: Open Logs Decoded…');
+      await window.runCommand('CloudHSM: Choose Logs to Decode…');
       await window.pick('A Cluster…');
       // The active cluster is first.
       await window.page.locator('.quick-input-list [data-index="1"]').getByText(clusterId).click();

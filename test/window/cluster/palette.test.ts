@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import { auditText } from '../../extension/auditTexts';
 import { until } from '../../host/until';
@@ -36,8 +37,10 @@ describe('the command palette', () => {
 
   it('offers to merge the open logs once there are two', async () => {
     await window().openFile('a.hsmaudit');
-    await waitForOffer('Open Logs', 'Open Logs Decoded…');
+    await waitForOffer('Logs to', 'Choose Logs to Decode…');
+    const offered = await window().offeredCommands('CloudHSM: Logs');
+    assert.ok(!offered.includes('CloudHSM: Explore All Open Logs'));
     await window().openFile('b.hsmaudit');
-    await waitForOffer('Open Logs', 'Open Logs Decoded…', 'Explore All Open Logs');
+    await waitForOffer('Open Logs', 'Explore All Open Logs');
   });
 });

@@ -129,15 +129,15 @@ describe('events in files of other formats', () => {
   it('get Open Log Decoded in the palette, unlike an unrelated file', async () => {
     for (const [file, name, entry] of [
       ['claimed.log', 'CloudHSM Audit Log', decodeCommand],
-      ['other.json', 'JSON', 'Open Logs Decoded…'],
+      ['other.json', 'JSON', 'Choose Logs to Decode…'],
       ['page.json', 'JSON', decodeCommand],
     ] as const) {
       await window().openFile(file);
       await waitForLanguage(name);
       const state = entry === decodeCommand ? 'visible' : 'hidden';
       await window().page.getByRole('button', { name: decodeCommand }).waitFor({ state });
-      const offered = await window().offeredCommands('CloudHSM: Open Log');
-      assert.ok(offered.includes('CloudHSM: Open Logs Decoded…'), file);
+      const offered = await window().offeredCommands('CloudHSM: Log Decode');
+      assert.ok(offered.includes('CloudHSM: Choose Logs to Decode…'), file);
       assert.equal(offered.includes(`CloudHSM: ${decodeCommand}`), entry === decodeCommand, file);
     }
     await window().runCommand(`CloudHSM: ${decodeCommand}`);
