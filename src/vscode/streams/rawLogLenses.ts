@@ -74,11 +74,16 @@ export class RawLogLenses implements vscode.CodeLensProvider {
         ...older,
         ...views,
       ),
-      // The text ends with two empty lines.
-      ...at(Math.max(0, lineCount - 2), ...upperRow),
+      ...at(findLineAfterEvents(document), ...upperRow),
       ...at(lineCount - 1, ...lowerRow),
     ];
   }
+}
+
+/** The text ends with two empty lines, except for a moment while `OlderPages` replaces it. */
+function findLineAfterEvents(document: vscode.TextDocument): number {
+  const last = document.lineCount - 1;
+  return last > 0 && document.lineAt(last - 1).text === '' ? last - 1 : last;
 }
 
 /** The label of a log that has no older events to fetch. */
