@@ -132,8 +132,16 @@ describe('the problems of a raw stream', () => {
     await endpoint.stop();
   });
 
-  async function showStream(stream: string, hsmCount: number): Promise<vscode.TextDocument> {
-    const messages = refusedLogins(12, hsmCount).trim().split('\n\n').slice(1);
+  /** @param expired how many of its first events the stream lacks */
+  async function showStream(
+    stream: string,
+    hsmCount: number,
+    expired = 0,
+  ): Promise<vscode.TextDocument> {
+    const messages = refusedLogins(12, hsmCount)
+      .trim()
+      .split('\n\n')
+      .slice(1 + expired);
     const start = Number(someTimeUsecs / 1000n);
     const stored = messages.map((message, at) => ({ message, timestamp: start + at * 1000 }));
     endpoint.store.seed(logGroup, stream, stored);
@@ -161,15 +169,15 @@ describe('the problems of a raw stream', () => {
   });
 
   it('are cleared when its tab closes and return when it reopens, except for hidden ones', async () => {
-    const document = await showStream('hsm-single', 1);
+    const document = await showStream('hsm-single', 1, 2);
     const has = (code: string): boolean => codesIn(document).includes(code);
-    await until('the gap and the note appear', () => has('sequence-gap') && has('partly-loaded'));
+    await until('the gap and the note appear', () => has('sequence-gap') && has('late-start'));
     await executeCommand('cloudhsm.hideProblems', document.uri, 'sequence-gap');
     await closeEditors();
     await expectCodes(document);
     assert.ok(isOpen(document.uri), 'VS Code still has the document');
     await vscode.window.showTextDocument(document);
-    await until('the note is back', () => has('partly-loaded'));
+    await until('the note is back', () => has('late-start'));
     assert.ok(!has('sequence-gap'));
     await executeCommand('cloudhsm.showHiddenProblems');
     await until('the gap is back', () => has('sequence-gap'));

@@ -110,8 +110,9 @@ describe('the problems of an audit log', () => {
       const inputs = endpoint.requests
         .filter(({ operation }) => operation === 'GetLogEvents')
         .map(({ input }) => Object(input) as { readonly startTime?: number });
-      const from = Math.floor(usecsOf(1) / 1000);
-      assert.ok(inputs.some(({ startTime }) => startTime === from));
+      // The request reaches back to the event before, once that is cached.
+      const starts = [0, 1].map((sequence) => Math.floor(usecsOf(sequence) / 1000));
+      assert.ok(inputs.some(({ startTime = 0 }) => starts.includes(startTime)));
     } finally {
       await closeEditors();
       await endpoint.stop();
@@ -132,6 +133,11 @@ describe('the problems of an audit log', () => {
           timestamp: Math.floor(usecsOf(sequence) / 1000),
           message: auditText({ sequence, usecs: BigInt(usecsOf(sequence)) }),
         })),
+      );
+      // The tab's own question whether the stream begins there gets no answer.
+      endpoint.faults.add(
+        { kind: 'accessDenied' },
+        { operation: 'GetLogEvents', after: 1, next: 1 },
       );
       const uri = streamUri({ connection: 'begun', logGroup, stream: 'hsm-begun' });
       const { document } = await vscode.window.showTextDocument(uri);

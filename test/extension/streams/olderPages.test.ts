@@ -157,10 +157,10 @@ describe('pages of older events in a raw stream', () => {
   });
 
   it('need consent once above 150,000 lines, where a download or the decoded stream is offered', async () => {
-    // A page holds about 50 of these, with 100,000 lines.
+    // The first page has 250 events.
     const tall = stored
-      .slice(0, 250)
-      .map((event) => ({ ...event, message: event.message + '\nremark: x'.repeat(2000) }));
+      .slice(0, 260)
+      .map((event) => ({ ...event, message: event.message + '\n'.repeat(600) }));
     const document = await openStream(tall);
     const answers = [undefined, 'Download Stream…', 'Open Stream Decoded', 'Open Older Events'];
     let questions = 0;
@@ -172,10 +172,7 @@ describe('pages of older events in a raw stream', () => {
     stubPrompt('showSaveDialog', () => copy);
     stubPrompt('showInformationMessage', () => undefined);
 
-    await openOlderIn(document);
     const { lineCount } = document;
-    assert.ok(lineCount > 150_000, `${lineCount} lines`);
-    assert.equal(questions, 0);
     const requests = countPageRequests();
     await openOlderIn(document);
     assert.deepEqual([questions, countPageRequests()], [1, requests]);
@@ -193,12 +190,11 @@ describe('pages of older events in a raw stream', () => {
     assert.equal(document.lineCount, lineCount);
 
     await vscode.window.showTextDocument(document);
-    for (let page = 0; page < 2; page++) {
-      const before = document.lineCount;
-      await openOlderIn(document);
-      assert.ok(document.lineCount > before);
-    }
-    assert.equal(questions, answers.length);
+    await openOlderIn(document);
+    await until('the older page is here', () => document.lineCount > lineCount);
+    const beforeLast = countPageRequests();
+    await openOlderIn(document);
+    assert.deepEqual([questions, countPageRequests()], [answers.length, beforeLast + 1]);
   });
 
   /** Hides a stream's tab while its only older page arrives. */

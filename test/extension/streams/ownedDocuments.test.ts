@@ -44,6 +44,8 @@ describe('the fetched events of a text tab', () => {
     endpoint.store.seed(logGroup, labHsm(1), entries.slice(delivered, (delivered += count)));
   const countReads = ({ requests } = endpoint): number =>
     requests.filter(({ operation }) => operation.endsWith('LogEvents')).length;
+  /** A short first page is followed by a request that asks whether it was the only one. */
+  const waitForStartCheck = () => until('the start is asked for', () => countReads() >= 2);
   const countDecoded = (): number =>
     activeEditor()
       .document.getText()
@@ -158,6 +160,7 @@ describe('the fetched events of a text tab', () => {
         await run('vscode.executeDefinitionProvider', document.uri, new vscode.Position(3, 1)),
       );
     await until('the line leads to its event', async () => (await describeLine()) !== '[]');
+    await waitForStartCheck();
     const release = endpoint.faults.hold({ operation: 'GetLogEvents', after: 1 });
     const before = countReads();
     stubPrompt('showInputBox', () => String(entries[0]!.timestamp));
@@ -205,6 +208,7 @@ describe('the fetched events of a text tab', () => {
   it('leave out a page that arrives after the connection was edited', async () => {
     deliver(3 * pageSize);
     await vscode.window.showTextDocument(raw);
+    await waitForStartCheck();
     const release = endpoint.faults.hold();
     stubPrompt('showErrorMessage', () => undefined);
     onRead = () => connect(other).then(release);
