@@ -177,7 +177,8 @@ class FindingsView implements PageView<ToFindings> {
     const tickable = (group: string): readonly IncidentView[] =>
       all.filter((one) => one.group === group && one.isOfVerdict);
     const idsOf = (group: string): readonly string[] => tickable(group).map(({ id }) => id);
-    this.checkboxes.reset(context, verdict && groups.flatMap(({ group }) => tickable(group)));
+    const listed = groups.flatMap(({ group }) => tickable(group));
+    this.checkboxes.reset(context, listed, verdict !== undefined);
     const sections = groups.map(({ group, title, note }, at) => {
       const header = element('header', { 'data-key': group }, element('h2', {}, title));
       if (idsOf(group).length > 0)

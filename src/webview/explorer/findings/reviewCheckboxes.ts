@@ -20,13 +20,13 @@ export class ReviewCheckboxes {
   /**
    * Begins a redraw. So that nothing is reviewed unseen, an incident loses its tick if it is no longer listed, or has
    * grown while there was no verdict.
-   * @param incidents undefined while there is none, as after an event that came out of order
+   * @param hasVerdict false for a moment after an event that came out of order
    */
-  reset(context: RenderContext, incidents: readonly IncidentView[] | undefined): void {
+  reset(context: RenderContext, incidents: readonly IncidentView[], hasVerdict: boolean): void {
     const held = [...this.held, ...this.listed.filter(({ id }) => this.ticked.has(id))];
-    this.held = incidents === undefined ? held : [];
+    this.held = hasVerdict ? [] : held;
     this.context = context;
-    this.listed = incidents ?? [];
+    this.listed = incidents;
     this.boxes.clear();
     const sizes = new Set(held.map(formatSize));
     const unchanged = this.listed.filter((one) => sizes.has(formatSize(one))).map(({ id }) => id);
