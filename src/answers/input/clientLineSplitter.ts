@@ -65,12 +65,9 @@ export class ClientLineSplitter {
   private read({ cluster, name }: StreamName, entries: readonly StreamEvent[]): ClientBatch[] {
     const stream: ClientStream = getOrAdd(this.streams, name, () => ({
       file: { path: `${cluster.logGroup}:${name}`, hasLocations: false },
-      reader: new ClientReader(
-        '',
-        0,
-        this.matchers,
-        (line) => stream.lines.times[line - stream.lines.first],
-      ),
+      reader: new ClientReader('', 0, this.matchers, {
+        eventTimeMs: (line) => stream.lines.times[line - stream.lines.first],
+      }),
       time: NaN,
       lines: { first: 1, times: [] },
     }));

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import type { ArchiveFault } from '../../cluster/findings/detect/formerFaults';
+import type { OrderDoubt } from '../../log/client/indexing/logOrder';
 import { distinct } from '../../cluster/series';
 import { skippedRecordsMessages } from '../../log/containers/notes/readingNotes';
 import { irregularityMessage, type Irregularity } from '../../log/table/irregularity';
@@ -130,6 +131,11 @@ export class InputNotes {
   readClient(file: string, lines: number): void {
     this.tallyOf(file).events += lines;
     this.clientStems.add(stemOf(file));
+  }
+
+  /** Reports a client log whose failures may be wrong because of its order. */
+  reportOrder(file: string, doubt: OrderDoubt | undefined): void {
+    if (doubt) this.add(doubt.isRefusal ? 'unsorted' : 'newest-first', file, doubt.sentence);
   }
 
   /** Takes a file that lists keys or users. */

@@ -30,6 +30,10 @@ export const noteKinds = {
   'unknown-log': { exitCode: 1, effect: 'unknown-file' },
   /** Any other file without events in a folder, if there is evidence that it holds events, or should. */
   'unknown-file': { exitCode: 0, effect: 'unknown-file' },
+  /** A client log whose records are in no order that can be established. */
+  unsorted: { exitCode: 2, effect: 'harmless' },
+  /** A client log that is read from the top, although it is mostly newest first. */
+  'newest-first': { exitCode: 0, effect: 'harmless' },
   /** A file or folder that was given as a log, but is plainly something else. */
   eventless: { exitCode: 1, effect: 'harmless' },
   'cut-list': { exitCode: 0, effect: 'cut-list' },

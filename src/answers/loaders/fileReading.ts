@@ -163,6 +163,7 @@ export class FileReading {
       }
       const client = await inSlices(indexClientLog(log.text), hostSlicing, this.signal);
       this.clients.push({ log: client, name: fileName, origin });
+      this.notes.reportOrder(fileName, client.orderDoubt);
       return;
     }
     this.logs.push(withListings(document, this.listings));
@@ -196,6 +197,7 @@ export class FileReading {
       this.clients.push({ log, name: fileName, origin, isCompressed });
       if (client.bytes !== undefined) this.clientBytes.push(client.bytes);
       notes.readClient(file.name, log.length);
+      notes.reportOrder(file.name, log.orderDoubt);
       if (client.notes.length > 0) notes.failed(file.name, new DamagedFile(client.notes));
       return;
     }

@@ -143,10 +143,11 @@ export class StreamIndexes {
     const clients = [];
     for (const { log, origin: name } of eventless) {
       let times: readonly number[] | undefined;
-      const eventTime = (line: number): number | undefined =>
+      const eventTimeMs = (line: number): number | undefined =>
         (times ??= lineTimestamps(this.streams.get(name)?.eventsIn(allTime) ?? [], 1))[line - 1];
       const client =
-        this.clients.get(log) ?? (await inSlices(indexClientLog(log.text, eventTime), hostSlicing));
+        this.clients.get(log) ??
+        (await inSlices(indexClientLog(log.text, { eventTimeMs }), hostSlicing));
       this.clients.set(log, client);
       clients.push({ log: client, name });
     }

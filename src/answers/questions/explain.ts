@@ -18,6 +18,8 @@ import {
 } from '../../log/client/describeClientFailure';
 import type { ClientPiece } from '../../log/client/indexing/clientPiece';
 import { ClientReader } from '../../log/client/indexing/clientReader';
+import { LogOrder, type OrderDoubt } from '../../log/client/indexing/logOrder';
+import { atOnce } from '../../log/collections/slices';
 import type { ClientCode, ClientLine } from '../../log/client/lines/clientLine';
 import {
   describeClientLine,
@@ -45,6 +47,7 @@ export interface Explanations {
   readonly unknownCodes: readonly string[];
   /** How to tell the meanings of a number apart, if it has several, or what was only counted. */
   readonly note?: string | undefined;
+  readonly orderDoubt?: OrderDoubt | undefined;
 }
 
 /**
@@ -75,8 +78,10 @@ export async function explainLog(
   iso?: IsoFormatter,
 ): Promise<Explanations> {
   const text = new ExplainedText();
-  for await (const piece of pieces) text.add(piece);
-  return text.explanations(iso);
+  const order = new LogOrder((piece) => text.add(piece));
+  for await (const piece of pieces) order.add(piece, undefined);
+  atOnce(order.end());
+  return { ...text.explanations(iso), orderDoubt: order.doubt };
 }
 
 /** The maximum number of descriptions kept for lines that are not failures. */

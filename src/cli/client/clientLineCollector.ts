@@ -68,7 +68,7 @@ export class ClientLineCollector {
   /** @param search `--where`, with its labels looked up */
   async end(
     log: LogTimes | undefined,
-    problems: Pick<InputProblems, 'failed'>,
+    problems: Pick<InputProblems, 'failed' | 'reportOrder'>,
     search?: Search,
   ): Promise<ClientReport> {
     const selection = { time: this.selection(log).time, terms: search?.terms ?? [] };
@@ -83,6 +83,7 @@ export class ClientLineCollector {
         if (read.lines > 0) problems.failed(file.name, error);
       }
     }
+    this.report.end(problems);
     return this.report;
   }
 

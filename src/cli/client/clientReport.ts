@@ -6,6 +6,8 @@ import { cellText, type RecordRow, type RecordTable } from '../../cluster/report
 import { printable } from '../../log/text/printable';
 import { pluraliseOrNone, formatInteger } from '../../log/text/quantities';
 import { AuditLinks } from '../../cluster/clientLinks/auditLinks';
+import { atOnce } from '../../log/collections/slices';
+import { LogOrder } from '../../log/client/indexing/logOrder';
 import { ClientMentions } from '../../log/client/links/clientMentions';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import { ClientFailures, type ClientFailure } from '../../log/client/clientFailures';
@@ -30,13 +32,22 @@ import { msToUsecs } from '../../log/time/units';
 class ClientLog {
   readonly failures = new ClientFailures();
   readonly mentions = new ClientMentions();
+  /** Each piece comes with the rows that are selected. */
+  readonly order = new LogOrder<Uint8Array | undefined>((piece, selected, rows) => {
+    const wanted = selected && rows ? Uint8Array.from(rows, (row) => selected[row] ?? 0) : selected;
+    this.failures.addPiece(piece, wanted);
+    if (this.isLinked) this.mentions.addPiece(piece, wanted);
+  });
   lastLine = 0;
+
+  constructor(private readonly isLinked: boolean) {}
 }
 
 /** The distinct failures in client logs, and their links to the audit log. */
 export class ClientReport {
   /** Per file, because process ids are only unique on one machine. */
   private readonly files = new Map<string, ClientLog>();
+  private current: ClientLog | undefined;
   private lines = 0;
   private logGroup: LogFile | undefined;
   private links: RecordTable | undefined;
@@ -57,15 +68,25 @@ export class ClientReport {
   }
 
   add(file: string, batch: ClientBatch): void {
-    const log = getOrAdd(this.files, file, () => new ClientLog());
+    const log = getOrAdd(this.files, file, () => new ClientLog(this.isLinked));
+    // Files are read one after the other. Only log streams alternate, and those are not kept.
+    if (this.current !== undefined && this.current !== log) atOnce(this.current.order.end());
+    this.current = log;
     const { piece, wanted } = batch;
-    log.failures.addPiece(piece, wanted);
-    if (this.isLinked) log.mentions.addPiece(piece, wanted);
+    log.order.add(piece, wanted);
     // A line of JSON may hold several rows.
     for (let row = 0; row < batch.length; row++) {
       const line = piece.lineNumber(batch.rowInPiece(row));
       if (line !== log.lastLine) this.lines++;
       log.lastLine = line;
+    }
+  }
+
+  /** Call after the last batch. */
+  end(problems: Pick<InputProblems, 'reportOrder'>): void {
+    for (const [file, { order }] of this.files) {
+      atOnce(order.end());
+      problems.reportOrder(file, order.doubt);
     }
   }
 

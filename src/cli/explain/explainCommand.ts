@@ -45,17 +45,19 @@ export const explainCommand: CliCommand = {
       printNote(io, `explain: ${readErrorMessage(error, '-')}`);
       return exitCodes.failed;
     }
-    const { descriptions, headlines, note, unknownCodes, isExplained } = explained;
+    const { descriptions, headlines, note, unknownCodes, isExplained, orderDoubt } = explained;
     const paragraphs = descriptions.map((one, at) => descriptionText(one, headlines?.[at]));
     if (note !== undefined) paragraphs.push(`${note}\n`);
     await io.write(wrapEachLine(io, paragraphs.join('\n')));
     printNote(
       io,
-      ...[...notes, ...describeUnexplained(explained, operands, io)].map(
-        (one) => `explain: ${one}`,
-      ),
+      ...[
+        ...notes,
+        ...(orderDoubt ? [orderDoubt.sentence] : []),
+        ...describeUnexplained(explained, operands, io),
+      ].map((one) => `explain: ${one}`),
     );
-    if (notes.length > 0) return exitCodes.failed;
+    if (notes.length > 0 || orderDoubt?.isRefusal === true) return exitCodes.failed;
     return isExplained && unknownCodes.length === 0 ? exitCodes.done : exitCodes.found;
   },
 };

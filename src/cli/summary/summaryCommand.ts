@@ -56,6 +56,7 @@ export const summaryCommand: CliCommand = {
       progress(batch);
       if (batch.client !== undefined) client.add(name, batch);
     });
+    client.end(problems);
     const isJson = stringValue(args, 'format') === 'json';
     const isLocal = args.values.local === true;
     const { loneListings } = problems;

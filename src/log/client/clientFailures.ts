@@ -54,7 +54,7 @@ const maxRetryPauseMs = 600_000;
 interface CountedFailure {
   first: NumberedLine;
   readonly related: (NumberedLine & { readonly key: string })[];
-  readonly last: { at: number; timeMs: number };
+  readonly last: { at: number; index: number; timeMs: number };
   count: number;
   result?: NumberedLine | undefined;
   connected?: NumberedLine | undefined;
@@ -81,7 +81,7 @@ interface FailedLine {
 }
 
 /**
- * Collects a log's failures piece by piece. An error followed by `… failed, returning …` in the same
+ * Collects a log's failures piece by piece, oldest first (see `LogOrder`). An error followed by `… failed, returning …` in the same
  * process and thread counts as one failure.
  */
 export class ClientFailures {
@@ -144,7 +144,7 @@ export class ClientFailures {
     return Array.from(this.found.values(), ({ last: { at, timeMs }, ...failure }) => ({
       ...failure,
       last: { at, timeMs: Number.isNaN(timeMs) ? undefined : timeMs },
-    })).sort((one, other) => one.first.at - other.first.at);
+    })).sort((one, other) => one.first.index - other.first.index);
   }
 
   private addRows(
@@ -206,10 +206,10 @@ export class ClientFailures {
     }
     const failure = above?.failure ?? this.countLead(report);
     for (const seen of lines) if (above !== undefined || seen !== lead) this.quote(seen, failure);
-    for (const { line, at } of listed) {
+    for (const { line, at, index } of listed) {
       const { related } = failure;
       if (related.length < maxQuotedLines && !related.some(({ key }) => key === line.message))
-        related.push({ line, at, key: line.message });
+        related.push({ line, at, index, key: line.message });
     }
   }
 
@@ -316,13 +316,14 @@ export class ClientFailures {
     if (known !== undefined) {
       known.count++;
       // Reports of different sources may close out of order.
-      if (seen.at < known.first.at) known.first = decodeLazyLine(seen);
-      if (seen.at < known.last.at) return known;
+      if (seen.index < known.first.index) known.first = decodeLazyLine(seen);
+      if (seen.index < known.last.index) return known;
       known.last.at = seen.at;
+      known.last.index = seen.index;
       known.last.timeMs = seen.timeMs;
       return known;
     }
-    const last = { at: seen.at, timeMs: seen.timeMs };
+    const last = { at: seen.at, index: seen.index, timeMs: seen.timeMs };
     const created = { first: decodeLazyLine(seen), last, related: [], count: 1 };
     this.found.set(key, created);
     return created;

@@ -1,7 +1,7 @@
 import type { ClientLine } from './lines/clientLine';
 import type { LinePattern } from './indexing/linePattern';
 
-/** Indexed lines: one row for each record or application line, in file order. Text is read on demand. */
+/** Indexed lines: one row for each record or application line, in file order unless `LogOrder` reverses it. Text is read on demand. */
 export interface ClientRows {
   readonly length: number;
   /**

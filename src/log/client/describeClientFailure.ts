@@ -112,14 +112,17 @@ export function failureHeadline(failure: ClientFailure): string | undefined {
 /** The other lines of a failure, each with a label. One that only repeats another is left out. */
 export function relatedFacts({ first, related }: ClientFailure): Description['facts'] {
   const quoted = [first.line.message];
-  return related.flatMap(({ line, at }) => {
+  return related.flatMap(({ line, index }) => {
     const excerpt = stripHeaderTime(textWithoutSource(line))
       .trim()
       .replace(/^Caused by: /, '');
     if (quoted.some((one) => one.includes(excerpt))) return [];
     quoted.push(excerpt);
     return [
-      [at < first.at ? l10n.t('Before it') : l10n.t('After it'), extractFailureText(line)] as const,
+      [
+        index < first.index ? l10n.t('Before it') : l10n.t('After it'),
+        extractFailureText(line),
+      ] as const,
     ];
   });
 }

@@ -12,6 +12,8 @@ import { errorFormOf, lineShape, type LineShape } from './lines/errorForms';
 export interface NumberedLine {
   readonly line: ClientLine;
   readonly at: number;
+  /** Its row in the log. Unlike `at`, it rises with time in a file that is newest first. */
+  readonly index: number;
 }
 
 export interface LinePosition {
@@ -38,7 +40,11 @@ export function decodeLazyLine(seen: LazyLine): NumberedLine {
   const line = seen.piece?.line(seen.row);
   if (line !== undefined) seen.line = seen.line.isAboutHsm === true ? asHsmFailure(line) : line;
   seen.piece = undefined;
-  return { line: seen.call ? { ...seen.line, function: seen.call } : seen.line, at: seen.at };
+  return {
+    line: seen.call ? { ...seen.line, function: seen.call } : seen.line,
+    at: seen.at,
+    index: seen.index,
+  };
 }
 
 /** The lines of one answer, or of one stack trace, are at most this far apart. */
@@ -121,7 +127,7 @@ export class ErrorReport {
   /** Handles a line that is not an error: it may extend the report or end it. */
   follow(position: LinePosition, shape: LineShape, decoded: () => ClientLine): void {
     if (shape === 'indented' && this.isListItem(position))
-      this.listed.push({ line: decoded(), at: position.at });
+      this.listed.push({ line: decoded(), at: position.at, index: position.index });
     if (shape === 'frame' && this.part === 'output') this.part = 'exception';
     const isTrace = shape === 'frame' || (shape === 'indented' && this.gap.length === 0);
     if (shape === 'command' || shape === 'logged' || !isNear(this.end, position))
@@ -185,7 +191,7 @@ export class ErrorReport {
 
   /** Whether a blank line precedes a line. Not tested for dated lines: in an export, the skipped lines are JSON. */
   private isAfterBlank({ at, index, timeMs }: LinePosition): boolean {
-    return Number.isNaN(timeMs) && at - this.end.at > index - this.end.index;
+    return Number.isNaN(timeMs) && Math.abs(at - this.end.at) > index - this.end.index;
   }
 
   private tryAddProse(seen: LazyLine): boolean {

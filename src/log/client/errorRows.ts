@@ -9,7 +9,7 @@ import { describeClientLine } from './lines/describeClientLine';
 /** How far from a row its cause and its other lines are looked for, in rows. */
 export const maxErrorRows = 500;
 
-/** All rows of the error that has this lead row, in file order. */
+/** All rows of the error that has this lead row, ascending. */
 export function findErrorRows({ toLead, length }: ClientLog, lead: number): readonly number[] {
   const rows = [lead];
   for (const step of [-1, 1]) {

@@ -1,5 +1,7 @@
+import { atOnce } from '../collections/slices';
 import { givesCause, maxCauseLines } from './failureCauses';
 import type { ClientPiece } from './indexing/clientPiece';
+import { LogOrder } from './indexing/logOrder';
 import { addRowsOfKinds } from './indexing/pieceColumns';
 import { guessesCause, isReturnCodeLine, lineRoleOf } from './lineRoles';
 import { memoizeByLine, type ClientLine } from './lines/clientLine';
@@ -24,9 +26,27 @@ export class NearbyRemedies {
   private readonly recent: RecentFailure[] = [];
   /** The thread keys of the last rows before the current piece. */
   private threadsBefore: readonly number[] = [];
+  private hasRisen = false;
 
-  /** The remedies of a log's next piece, by row. Most rows have none. */
+  /**
+   * The remedies of a log's next piece, by row. Most rows have none. Its lines are printed before the log ends, so until
+   * a time rises, a piece that is newest first is reversed on its own.
+   */
   next(piece: ClientPiece): ReadonlyMap<number, string> {
+    if (this.hasRisen) return this.findRemedies(piece);
+    const found = new Map<number, string>();
+    const reversed = new NearbyRemedies();
+    const order = new LogOrder((ordered, _, rows) => {
+      for (const [row, remedy] of (rows ? reversed : this).findRemedies(ordered))
+        found.set(rows?.[row] ?? row, remedy);
+    });
+    order.add(piece, undefined);
+    atOnce(order.end());
+    this.hasRisen = order.hasRisen;
+    return found;
+  }
+
+  private findRemedies(piece: ClientPiece): ReadonlyMap<number, string> {
     const { recent } = this;
     const { kinds, threads, times } = piece.columns;
     const guesses = piece.samples.map(guessesCause);

@@ -24,7 +24,7 @@ export function registerClientLanguage(
   const logs = new ClientLogAnalyses();
   const { languages } = vscode;
   return vscode.Disposable.from(
-    languages.registerHoverProvider(clientLanguage, new ClientHover()),
+    languages.registerHoverProvider(clientLanguage, new ClientHover(logs)),
     languages.registerDocumentSymbolProvider(clientLanguage, new ClientOutline(logs), {
       label: 'CloudHSM',
     }),

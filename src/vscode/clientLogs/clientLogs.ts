@@ -2,6 +2,7 @@ import type * as vscode from 'vscode';
 import { hostSlicing, inSlices, type Steps } from '../../log/collections/slices';
 import { ClientFailures, type ClientFailure } from '../../log/client/clientFailures';
 import { ClientReader } from '../../log/client/indexing/clientReader';
+import { LogOrder, type OrderDoubt } from '../../log/client/indexing/logOrder';
 import { withoutColours } from '../../log/text/printable';
 import { nextMaskContext, maskSecrets } from '../../log/text/secrets';
 import { rangeBetween } from '../platform/openTexts';
@@ -11,6 +12,9 @@ export interface ClientLogAnalysis {
   readonly failures: readonly ClientFailure[];
   /** The lines that hold a password or PIN. */
   readonly secrets: readonly number[];
+  /** See `ClientLog`. */
+  readonly isReversed: boolean;
+  readonly orderDoubt: OrderDoubt | undefined;
 }
 
 interface CachedClientLog {
@@ -28,23 +32,32 @@ const linesPerStep = 512;
 export class ClientLogAnalyses {
   private readonly cache = new WeakMap<vscode.TextDocument, CachedClientLog>();
 
+  /** The beginning of a log, which tells its form. */
+  readHead(document: vscode.TextDocument): string {
+    return `${document.getText(rangeBetween(document, 0, headLength))}\n`;
+  }
+
   /** @returns undefined if the document is edited or closed meanwhile */
   read(document: vscode.TextDocument): Promise<ClientLogAnalysis | undefined> {
     const { version } = document;
     const known = this.cache.get(document);
     if (known?.version === version) return known.log;
-    const log = inSlices(readingSteps(document), hostSlicing);
+    const log = inSlices(readingSteps(document, this.readHead(document)), hostSlicing);
     this.cache.set(document, { version, log });
     return log;
   }
 }
 
-function* readingSteps(document: vscode.TextDocument): Steps<ClientLogAnalysis | undefined> {
+function* readingSteps(
+  document: vscode.TextDocument,
+  head: string,
+): Steps<ClientLogAnalysis | undefined> {
   const { version } = document;
   const failures = new ClientFailures();
+  const order = new LogOrder((piece) => failures.addPiece(piece));
   const secrets: number[] = [];
   const encoder = new TextEncoder();
-  const reader = new ClientReader(`${document.getText(rangeBetween(document, 0, headLength))}\n`);
+  const reader = new ClientReader(head);
   let above: string | undefined;
   for (let from = 0; from < document.lineCount; from += linesPerStep) {
     yield;
@@ -56,8 +69,10 @@ function* readingSteps(document: vscode.TextDocument): Steps<ClientLogAnalysis |
       above = nextMaskContext(plain, above);
       text += `${plain}\n`;
     }
-    failures.addPiece(reader.read(encoder.encode(text)));
+    order.add(reader.read(encoder.encode(text)), undefined);
   }
-  failures.addPiece(reader.end());
-  return { failures: failures.all, secrets };
+  order.add(reader.end(), undefined);
+  yield* order.end();
+  if (document.version !== version || document.isClosed) return undefined;
+  return { failures: failures.all, secrets, isReversed: order.isReversed, orderDoubt: order.doubt };
 }

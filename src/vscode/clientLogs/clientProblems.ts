@@ -2,6 +2,8 @@ import * as vscode from 'vscode';
 import type { ClientFailure } from '../../log/client/clientFailures';
 import type { NumberedLine } from '../../log/client/errorReport';
 import { describeClientFailure } from '../../log/client/describeClientFailure';
+import type { OrderDoubt } from '../../log/client/indexing/logOrder';
+import { capitalised } from '../../log/text/printable';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { clientLanguage } from '../platform/languageIds';
 import { maxProblems, problemAt } from '../problems/problemSource';
@@ -47,10 +49,13 @@ export class ClientProblems implements vscode.Disposable {
   private async update(document: vscode.TextDocument): Promise<void> {
     const log = await this.logs.read(document);
     if (log === undefined || document.isClosed || document.languageId !== clientLanguage) return;
-    const { failures, secrets } = log;
+    const { failures, secrets, orderDoubt } = log;
+    const remarks = [...orderRemark(document, orderDoubt), ...secretRemark(document, secrets)];
     this.collection.set(document.uri, [
-      ...secretRemark(document, secrets),
-      ...failures.slice(0, maxProblems - 1).map((failure) => problemOf(document, failure)),
+      ...remarks,
+      ...failures
+        .slice(0, maxProblems - Math.max(1, remarks.length))
+        .map((failure) => problemOf(document, failure)),
     ]);
   }
 
@@ -94,6 +99,16 @@ function severityOf({ first, connected }: ClientFailure): vscode.DiagnosticSever
   return (first.line.level ?? 'ERR').startsWith('ERR')
     ? vscode.DiagnosticSeverity.Error
     : vscode.DiagnosticSeverity.Warning;
+}
+
+function orderRemark(
+  document: vscode.TextDocument,
+  doubt: OrderDoubt | undefined,
+): vscode.Diagnostic[] {
+  if (doubt === undefined) return [];
+  return [
+    problemAt(rangeOf(document, 0), capitalised(doubt.sentence), vscode.DiagnosticSeverity.Warning),
+  ];
 }
 
 function secretRemark(

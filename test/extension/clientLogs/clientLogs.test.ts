@@ -66,6 +66,22 @@ describe('a client log', () => {
     assert.equal(document.languageId, 'log');
   });
 
+  it('gives Problems and hovers the cause below a failed call if it is newest first', async () => {
+    const lines = [
+      clientRecord({ time: '2026-03-12T03:12:07.141Z' }),
+      clientRecord({ message: cause }),
+    ];
+    const saved = lines.map((message) => ({ message, original: message }));
+    const document = await openClientLog('newest.log', JSON.stringify(saved, undefined, 2));
+    await until('the failure is listed', () => problemsOf(document).length > 0);
+    assert.deepEqual(problemsOf(document), [`C_OpenSession: ${cause}`]);
+    assert.equal(vscode.languages.getDiagnostics(document.uri)[0]?.range.start.line, 6);
+    const { visibleText } = await hoverOn(document, 'returning 0x00000006');
+    assert.match(visibleText, /The cause is on line 7/);
+    const copy = await hoverAt(document, new vscode.Position(7, 60));
+    assert.match(copy?.visibleText ?? '', /fewer than two HSMs/);
+  });
+
   it('explains a failed call on hover, using the error on the line above', async () => {
     const document = await openClientLog('hover.log');
     await until('there is a hover', async () => {

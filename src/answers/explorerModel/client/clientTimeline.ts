@@ -1,11 +1,11 @@
 import type { Steps } from '../../../log/collections/slices';
-import { firstAtLeast, partitionPoint } from '../../../log/collections/binarySearch';
+import { firstAtLeast } from '../../../log/collections/binarySearch';
 import { inBatches } from '../../../log/collections/batches';
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { Term } from '../../../log/search/search';
 import { clientOutcome } from '../../../log/client/lineRoles';
 import type { ClientLine } from '../../../log/client/lines/clientLine';
-import type { ClientLog } from '../../../log/client/clientLog';
+import { findRowAt, type ClientLog } from '../../../log/client/clientLog';
 import { matchClientRows } from '../../../log/client/clientSearch';
 import { tallyColumn } from '../columns/valueCounts';
 import { ClientValueColumn } from './clientValueColumn';
@@ -184,8 +184,7 @@ export class ClientTimeline {
 
   idOf(position: number): string {
     const { log, index, row } = this.at(position);
-    const line = log.lineNumber(row);
-    return clientLineId(index, line, row - firstRowFrom(log, line));
+    return clientLineId(index, log.lineNumber(row), log.recordInLine(row));
   }
 
   /** Looks up a row by its id; undefined for the id of an audit event. */
@@ -193,9 +192,8 @@ export class ClientTimeline {
     const [index = -1, line = 0, record = 0] =
       /^client (\d+) (\d+) (\d+)$/.exec(id)?.slice(1).map(Number) ?? [];
     const log = this.logs[index]?.log;
-    if (log === undefined) return undefined;
-    const row = firstRowFrom(log, line) + record;
-    return row < log.length ? this.rows.indexOf((this.starts[index] ?? 0) + row) : undefined;
+    const row = log && findRowAt(log, line, record);
+    return row === undefined ? undefined : this.rows.indexOf((this.starts[index] ?? 0) + row);
   }
 }
 
@@ -205,8 +203,4 @@ export class ClientTimeline {
  */
 export function clientLineId(log: number, line: number, record = 0): string {
   return `client ${log} ${line} ${record}`;
-}
-
-function firstRowFrom(log: ClientLog, line: number): number {
-  return partitionPoint(log.length, (row) => log.lineNumber(row) < line);
 }

@@ -9,7 +9,8 @@ import { ClientKinds } from './clientKinds';
 import type { ClientLog } from '../clientLog';
 import { ClientMentions } from '../links/clientMentions';
 import type { ClientPiece } from './clientPiece';
-import { ClientReader } from './clientReader';
+import { ClientReader, type ClientLogOrigin } from './clientReader';
+import { LogOrder } from './logOrder';
 import type { PieceBytes } from './pieceBytes';
 import { ClientRowTexts, withRowTime } from './rowTexts';
 
@@ -18,13 +19,13 @@ const stepLength = 1 << 16;
 
 /**
  * Indexes the text of an editor or a log stream, in steps for `inSlices`.
- * @param eventTimeMs as for `ClientReader`
+ * @param origin has the `head` of the log if the text is a later part of it
  */
 export function* indexClientLog(
   text: string,
-  eventTimeMs?: (line: number) => number | undefined,
+  { head = text, ...origin }: ClientLogOrigin & { readonly head?: string } = {},
 ): Generator<undefined, ClientLog, undefined> {
-  const reader = new ClientReader(text.slice(0, stepLength), 0, undefined, eventTimeMs);
+  const reader = new ClientReader(head.slice(0, stepLength), 0, undefined, origin);
   const index = new ClientIndex();
   const encoder = new TextEncoder();
   for (let start = 0, end; start < text.length; start = end) {
@@ -41,6 +42,7 @@ export function* indexClientLog(
 interface IndexedPiece extends Pick<ClientPiece, 'kinds' | 'patterns' | 'firstLine' | 'form'> {
   readonly firstRow: number;
   readonly lines: Uint32Array;
+  readonly parts: Uint32Array | undefined;
   /** Only if some line names its source. */
   readonly threads: Float64Array | undefined;
   readonly texts: () => ClientRowTexts;
@@ -56,11 +58,15 @@ export class ClientIndex {
   private readonly kinds = new ClientKinds();
   private readonly parts: IndexedPiece[] = [];
   private readonly columns: Pick<ClientLog, 'times' | 'kinds'>[] = [];
+  private readonly order = new LogOrder<PieceBytes>((piece, bytes) => this.append(piece, bytes));
   private length = 0;
 
   /** @param bytes where to reread the piece; by default its own bytes are kept */
   add(piece: ClientPiece, bytes = piece.bytes): void {
-    if (piece.length === 0) return;
+    this.order.add(piece, bytes);
+  }
+
+  private append(piece: ClientPiece, bytes: PieceBytes): void {
     const { patterns, firstLine, form, columns } = piece;
     // Copies, because the columns share a buffer and only some are kept.
     const times = columns.times.slice();
@@ -76,6 +82,7 @@ export class ClientIndex {
       firstLine,
       form,
       lines,
+      parts: piece.rows.parts,
       kinds,
       patterns,
       threads: columns.threads.some(sourceKeyOfThread) ? columns.threads.slice() : undefined,
@@ -85,6 +92,7 @@ export class ClientIndex {
   }
 
   *finish(): Generator<undefined, ClientLog, undefined> {
+    yield* this.order.end();
     const { length, parts } = this;
     const { samples, mixed, mixedValues } = this.kinds;
     const times = new Float64Array(length);
@@ -103,6 +111,8 @@ export class ClientIndex {
       kinds,
       samples,
       mixedValues,
+      isReversed: this.order.isReversed,
+      orderDoubt: this.order.doubt,
       failures: this.failures.all,
       toLead: this.toLead.slice(0, length),
       mentions: this.mentions,
@@ -116,6 +126,7 @@ export class ClientIndex {
         cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
       source: (row) => cursor.read(row, (at, _, part) => part.threads?.[at] ?? 0),
       timeMs: (row) => (Number.isNaN(times[row]) ? undefined : (times[row] ?? 0) / 1000),
+      recordInLine: (row) => cursor.read(row, (at, _, part) => part.parts?.[at] ?? 0),
       lineNumber: (row) =>
         cursor.read(row, (at, _, part) => part.firstLine + (part.lines[at] ?? 0)),
     };
@@ -128,12 +139,12 @@ function setMicroseconds(target: Float64Array, ms: Float64Array): void {
 
 /** The result does not refer to the piece, so that it can be freed. */
 function textsOf(
-  { form, columns, contexts }: ClientPiece,
+  { form, columns, rows: { parts, contexts } }: ClientPiece,
   bytes: PieceBytes,
 ): IndexedPiece['texts'] {
   const starts = columns.starts.slice();
   const lengths = columns.lengths.slice();
-  return () => new ClientRowTexts({ starts, lengths }, form, bytes, contexts);
+  return () => new ClientRowTexts({ starts, lengths, parts }, form, bytes, contexts);
 }
 
 /** Finds the part of a row. Most rows are in the same part as the one before. */

@@ -1,10 +1,15 @@
+import { firstAtLeast } from '../../collections/binarySearch';
 import { appendBytes } from '../../syntax/byteText';
 import { ClientPiece } from './clientPiece';
+import { CsvRecords } from './csvRecords';
+import { IndentedRecords } from './indentedRecords';
 import { LineDecoder } from './lineDecoder';
 import { RowTimes } from './rowTimes';
 import { RowYears } from './rowYears';
 import { LineMatchers, type MatchedLines } from './lineMatcher';
+import type { MultilineRecords } from './multilineRecords';
 import { bytesInMemory, type PieceBytes } from './pieceBytes';
+import { createPieceColumns } from './pieceColumns';
 import { buildRecordRows } from './recordRows';
 import { detectClientFileForm, type ClientFileForm } from './rowTexts';
 
@@ -12,6 +17,14 @@ import { detectClientFileForm, type ClientFileForm } from './rowTexts';
 const maxLineLength = 1 << 21;
 
 const noBytes = new Uint8Array(0);
+
+/** What is known of a log besides its text. */
+export interface ClientLogOrigin {
+  /** For fetched events, which are in order: the time of the one that has a line (from 1), in Unix ms. */
+  readonly eventTimeMs?: ((line: number) => number | undefined) | undefined;
+  /** See `ClientFileForm`. */
+  readonly isInOrder?: boolean;
+}
 
 /**
  * Indexes the UTF-8 bytes of a client log as they arrive. Memory does not grow with the log. A line is decoded unless
@@ -24,20 +37,22 @@ export class ClientReader {
   private readonly decoder: LineDecoder;
   private readonly times: RowTimes;
   private readonly years: RowYears;
+  private readonly eventTimeMs: ClientLogOrigin['eventTimeMs'];
+  private readonly stream = { key: 0 };
   private lineNumber = 1;
 
   /**
    * @param head the beginning of the log
    * @param offset the file offset of the first byte
-   * @param eventTimeMs for fetched events, the time of the one that has a line (from 1), in Unix ms
    */
   constructor(
     head: string,
     private offset = 0,
     private readonly matchers = new LineMatchers(),
-    private readonly eventTimeMs?: (line: number) => number | undefined,
+    { eventTimeMs, isInOrder = eventTimeMs !== undefined }: ClientLogOrigin = {},
   ) {
-    this.form = detectClientFileForm(head);
+    this.form = { ...detectClientFileForm(head), isInOrder };
+    this.eventTimeMs = eventTimeMs;
     this.lineEnd = this.form.lineEnd.charCodeAt(0);
     this.decoder = new LineDecoder(this.form);
     this.times = new RowTimes(this.form);
@@ -62,13 +77,15 @@ export class ClientReader {
     const bytes = (this.pending = appendBytes(this.pending, plain));
     const end = bytes.lastIndexOf(this.lineEnd) + 1;
     if (bytes.length - end > maxLineLength) return this.take(lastRecordStart(bytes), false);
-    return this.take(this.form.timeLine === 'after' ? lastMessageStart(bytes, end) : end, true);
+    return this.take(end, true);
   }
 
   /** Like `read`, for a chunk whose lines are already matched. No bytes may be waiting. */
   readMatched(chunk: PieceBytes, lines: MatchedLines): ClientPiece {
-    if (this.form.timeLine === 'after') return this.read(chunk.read(0, chunk.length).slice());
-    const piece = this.decode(chunk, lines, true);
+    const records = this.findRecords(() => chunk.read(0, chunk.length));
+    const length = records?.completeLength ?? chunk.length;
+    const complete = length < chunk.length ? linesBefore(lines, length) : lines;
+    const piece = this.decode({ ...chunk, length }, complete, records, true);
     if (piece.bytes.length < chunk.length)
       this.pending = chunk.read(piece.bytes.length, chunk.length).slice();
     return piece;
@@ -78,24 +95,37 @@ export class ClientReader {
     return this.take(this.pending.length, false);
   }
 
-  private take(length: number, mayWait: boolean): ClientPiece {
+  private take(most: number, mayWait: boolean): ClientPiece {
+    const records = this.findRecords(() => this.pending.subarray(0, most));
+    const length = mayWait ? (records?.completeLength ?? most) : most;
     const bytes = this.pending.subarray(0, length);
     const lines = this.matchers.match(bytes, this.form);
-    const piece = this.decode(bytesInMemory(bytes, this.offset), lines, mayWait);
+    const piece = this.decode(bytesInMemory(bytes, this.offset), lines, records, mayWait);
     // The rest of a split line has the same number.
     if (length > 0 && bytes.at(-1) !== this.lineEnd) this.lineNumber--;
     this.pending = this.pending.subarray(piece.bytes.length);
     return piece;
   }
 
+  private findRecords(bytes: () => Uint8Array): MultilineRecords | undefined {
+    if (this.form.isExport) return new IndentedRecords(bytes(), this.form, this.stream);
+    return this.form.hasCells ? new CsvRecords(bytes(), this.form.lineEnd) : undefined;
+  }
+
   /**
    * Decodes the unmatched lines.
    * @param mayWait whether to hold back a last line that continues in the next chunk
    */
-  private decode(bytes: PieceBytes, matched: MatchedLines, mayWait: boolean): ClientPiece {
+  private decode(
+    bytes: PieceBytes,
+    matched: MatchedLines,
+    records: MultilineRecords | undefined,
+    mayWait: boolean,
+  ): ClientPiece {
     const { decoded, count } = this.decoder.decode(bytes, matched, this.lineNumber, mayWait);
-    this.times.addEventTimes(matched);
-    const { columns, samples, patterns, contexts } = buildRecordRows(matched, decoded);
+    records?.completeLines?.(matched);
+    const rows = buildRecordRows(matched, decoded);
+    const { columns, samples } = rows;
     if (this.eventTimeMs !== undefined) {
       for (const [row, line] of columns.lines.entries()) {
         if (samples[columns.kinds[row] ?? 0]?.timeMs === undefined)
@@ -103,21 +133,21 @@ export class ClientReader {
       }
     }
     this.years.complete(columns, this.lineNumber);
-    this.times.complete(columns, samples);
     const used = { ...bytes, length: matched.columns.starts[count] ?? bytes.length };
-    const { lineNumber, form } = this;
-    const piece = new ClientPiece(used, lineNumber, form, columns, samples, patterns, contexts);
+    const whole = new ClientPiece(used, this.lineNumber, this.form, rows);
+    const piece = records?.joinRows(whole) ?? whole;
+    this.times.complete(piece);
     this.offset += used.length;
     this.lineNumber += count;
     return piece;
   }
 }
 
-/** Where the last message of an indented document begins, whose time may be in the next chunk. */
-function lastMessageStart(bytes: Uint8Array, end: number): number {
-  const text = new TextDecoder('latin1').decode(bytes.subarray(0, end));
-  const message = text.lastIndexOf('message"');
-  return message < 0 || end - message > maxLineLength ? end : text.lastIndexOf('\n', message) + 1;
+/** The lines that begin before a byte. */
+function linesBefore(lines: MatchedLines, end: number): MatchedLines {
+  const count = firstAtLeast(lines.columns.starts, end);
+  const unmatched = lines.unmatched.filter((row) => row < count);
+  return { ...lines, columns: createPieceColumns(count, lines.columns), unmatched };
 }
 
 /** Where to split an overlong line: before its last JSON object or timestamp, or else at its end. */

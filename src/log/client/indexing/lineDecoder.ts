@@ -74,7 +74,7 @@ export class LineDecoder {
         const waiting = fragments.map((_, index) => ({ row: row + index, records: [] }));
         return { decoded: [...decoded, ...waiting], count: row };
       }
-      if (isUnmatched && form.timeLine !== undefined)
+      if (isUnmatched && form.hasTimeLines)
         times[row] = readTimestamp(form, text, previous)?.timeMs ?? NaN;
       threads[row] = hashSourceName(findSourceName(text));
       const records = this.decodeRecords(
@@ -95,23 +95,24 @@ export class LineDecoder {
   /** @param next the following line, on which the daemon may continue */
   private decodeRecords(content: string, next: string): readonly DecodedRecord[] {
     if (content.trim() === '') return [];
-    const { timeLine, clock } = this.form;
+    const { hasTimeLines, clock } = this.form;
     let stampOfRecord: ReturnType<typeof createStampReader> | undefined;
     /** The failures of the JSON record so far. */
     let reported: string[] = [];
     return unwrapRecords(content).map((record, at, all) => {
       const context = this.contexts.next(record.text);
       let line = decodeRecord(record, at === all.length - 1 ? next : '', context);
-      if (record.isSibling !== true && record.start !== all[at - 1]?.start) reported = [];
+      const isSameRecord = record.isSibling === true || record.start === all[at - 1]?.start;
+      if (!isSameRecord) reported = [];
       const failure = all.length > 1 ? findErrorId(line) : undefined;
       if (failure !== undefined && !reported.includes(failure)) reported.push(failure);
       else if (failure !== undefined && record.isSibling === true) line = { ...line, isEcho: true };
       const source = all.length > 1 ? hashSourceName(findSourceName(content, record.start)) : 0;
-      if (line.printedTime !== undefined)
-        return { line, context, source, timeMs: line.timeMs ?? NaN };
-      if (timeLine !== undefined) return { line, context, source, timeMs: undefined };
-      stampOfRecord ??= createStampReader(content, clock);
-      return { line, context, source, timeMs: toRowTimeMs(stampOfRecord(record)) };
+      const needsStamp = !hasTimeLines && (line.printedTime === undefined || all.length > 1);
+      if (needsStamp) stampOfRecord ??= createStampReader(content, clock);
+      const stampMs = needsStamp ? toRowTimeMs(stampOfRecord?.(record)) : undefined;
+      const timeMs = line.printedTime === undefined ? stampMs : (line.timeMs ?? NaN);
+      return { line, context, source, timeMs, stampMs, isSameRecord };
     });
   }
 }

@@ -78,8 +78,8 @@ export class LineMatcher {
       this.memory.clear();
       for (const pattern of loaded) this.store(pattern);
     }
-    const { isExport, timeLine, clock } = this.form;
-    exports.begin(lineEnd, isExport, timeLine !== undefined, clock.zoneMs);
+    const { isExport, hasTimeLines, clock } = this.form;
+    exports.begin(lineEnd, isExport, hasTimeLines, clock.zoneMs);
     for (let at = 0; at < bytes.length;) {
       at = exports.match(at, bytes.length);
       if (exports.frequent.value !== 0) this.learn(this.line(exports.rowCount.value - 1));
@@ -141,7 +141,13 @@ export class LineMatchers {
   private bytes = 0;
 
   of(form: ClientFileForm): LineMatcher {
-    const key = [form.lineEnd, form.isExport, form.timeLine, form.isCsv, form.clock.zoneMs].join();
+    const key = [
+      form.lineEnd,
+      form.isExport,
+      form.hasTimeLines,
+      form.isCsv,
+      form.clock.zoneMs,
+    ].join();
     return getOrAdd(this.matchers, key, () => new LineMatcher(form));
   }
 

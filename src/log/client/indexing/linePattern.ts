@@ -106,10 +106,10 @@ export function learnLinePattern(
   };
 }
 
-/** Returns a line's only record, unless it has a secret or depends on other lines. */
+/** Returns a line's only record, unless it has a secret, depends on other lines, or has a copy whose digits may differ next time. */
 function findLearnableRecord(line: string): PrintedRecord | undefined {
   const [record, other] = unwrapRecords(line);
-  if (record === undefined || other !== undefined) return undefined;
+  if (record === undefined || other !== undefined || record.hasCopy === true) return undefined;
   if (maskSecrets(record.text) !== record.text || mayContinue(line)) return undefined;
   return isContextual(record.text) || isLineFragment(line) ? undefined : record;
 }

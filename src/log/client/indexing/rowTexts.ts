@@ -12,31 +12,42 @@ import {
   type LineTimestamp,
 } from '../lines/lineTimes';
 import {
-  exportOrder,
   exportedTime,
   exportedLine,
   exportedMessage,
+  hasColumnNames,
+  hasTimedRecords,
+  hasTimeLines,
   isCsvExport,
   isCsvStructure,
   isIndentedExport,
   isLineFragment,
+  isSearchResult,
   joinLineFragments,
   unwrapRecords,
-  type PrintedRecord,
+  type WrappedRecord,
 } from '../lines/wrappedRecords';
 import type { PieceBytes } from './pieceBytes';
 
 /** How the lines of a file are written. */
 export interface ClientFileForm {
   readonly lineEnd: string;
-  /** An indented JSON document of CloudWatch Logs. */
+  /** An indented JSON document, as of CloudWatch Logs. */
   readonly isExport: boolean;
-  /** Whether that document has an event's time before or after its message. */
-  readonly timeLine: 'before' | 'after' | undefined;
+  /** Whether that document has the times of its events. */
+  readonly hasTimeLines: boolean;
+  /** A CSV file from the CloudWatch console. */
   readonly isCsv: boolean;
+  /** Any CSV file. */
+  readonly hasCells: boolean;
+  /** Whether it is JSON or CSV with a time in each record. */
+  readonly hasTimedRecords: boolean;
+  readonly isSearchResult: boolean;
   readonly clock: LogClock;
-  /** The consoles and Logs Insights list a log in this order. */
+  /** Whether it begins newest first. In a log that `LogOrder` does not reverse, a return code may then precede its cause. */
   readonly isNewestFirst: boolean;
+  /** Whether it is known to be in order, whatever times its lines print. */
+  readonly isInOrder: boolean;
 }
 
 /** @param head the beginning of a log */
@@ -47,8 +58,12 @@ export function detectClientFileForm(head: string, nowMs = Date.now()): ClientFi
   return {
     lineEnd,
     isExport,
-    timeLine: isExport ? exportOrder(head) : undefined,
+    hasTimeLines: isExport && hasTimeLines(head),
     isCsv,
+    hasCells: isCsv || hasColumnNames(head),
+    hasTimedRecords: hasTimedRecords(head) || (isExport && hasTimeLines(head)),
+    isSearchResult: isSearchResult(head),
+    isInOrder: false,
     isNewestFirst: isNewestFirst(head),
     // CloudWatch's CSV is in UTC.
     clock: isCsv ? { ...clock, zoneMs: 0 } : clock,
@@ -57,13 +72,13 @@ export function detectClientFileForm(head: string, nowMs = Date.now()): ClientFi
 
 /** The time on a line that is no record of the SDK. In an indented document, it has a line of its own. */
 export function readTimestamp(
-  { timeLine, clock }: ClientFileForm,
+  form: ClientFileForm,
   line: string,
   previous = '',
 ): LineTimestamp | undefined {
-  if (timeLine === undefined) return readLineStamp(line, clock);
+  if (!form.hasTimeLines) return readLineStamp(line, form.clock);
   const member = exportedTime(line, previous);
-  return member === undefined ? undefined : readJsonStamp(member, clock);
+  return member === undefined ? undefined : readJsonStamp(member, form.clock);
 }
 
 /** Sets a line's time to that of its row (Unix ms), unless the SDK printed one. */
@@ -90,6 +105,8 @@ export function lineContent(
 export interface RowRanges {
   readonly starts: Uint32Array;
   readonly lengths: Uint32Array;
+  /** See `RecordRows`. */
+  readonly parts: Uint32Array | undefined;
 }
 
 /** The contexts by row. Few rows have one. */
@@ -103,9 +120,10 @@ export function decodeLineBytes(bytes: Uint8Array, start = 0, end = bytes.length
 
 /** Rereads indexed rows from their bytes. */
 export class ClientRowTexts {
-  /** Caches the last line read: its first row, its records and its continuation line. */
-  private first = 0;
-  private records: readonly PrintedRecord[] = [];
+  /** Caches the last line read: its range, its records and its continuation line. */
+  private start = -1;
+  private length = 0;
+  private records: readonly WrappedRecord[] = [];
   private next = '';
 
   constructor(
@@ -131,23 +149,23 @@ export class ClientRowTexts {
     return decodeLineBytes(this.bytes.read(start, start + (this.ranges.lengths[row] ?? 0)));
   }
 
-  private continuation(row: number): string {
-    return row === this.first + this.records.length - 1 ? this.next : '';
-  }
-
-  private record(row: number): PrintedRecord {
-    if (row < this.first || row >= this.first + this.records.length) {
-      const { starts } = this.ranges;
-      const start = starts[row] ?? 0;
+  /** Not masked. */
+  record(row: number): WrappedRecord {
+    const { starts, lengths, parts } = this.ranges;
+    if (starts[row] !== this.start || lengths[row] !== this.length) {
       const lines = this.wholeLine(row).split(this.form.lineEnd);
       const [line = '', next = ''] = isLineFragment(lines[0] ?? '')
         ? [joinLineFragments(lines) ?? lines[0]]
         : lines;
-      this.first = row;
-      while (this.first > 0 && starts[this.first - 1] === start) this.first--;
+      this.start = starts[row] ?? 0;
+      this.length = lengths[row] ?? 0;
       this.records = unwrapRecords(this.form.isExport ? exportedMessage(line) : line);
       this.next = next;
     }
-    return this.records[row - this.first] ?? { text: '' };
+    return this.records[parts?.[row] ?? 0] ?? { text: '', start: 0, end: 0 };
+  }
+
+  private continuation(row: number): string {
+    return (this.ranges.parts?.[row] ?? 0) === this.records.length - 1 ? this.next : '';
   }
 }

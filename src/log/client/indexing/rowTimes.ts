@@ -1,16 +1,12 @@
 import { dayMs } from '../../time/units';
-import type { ClientLine } from '../lines/clientLine';
-import { sourceKeyOfThread } from '../lines/lineSource';
-import type { MatchedLines } from './lineMatcher';
-import type { PieceColumns } from './pieceColumns';
+import { lineRoleOf } from '../lineRoles';
+import { lineShape } from '../lines/errorForms';
+import type { ClientPiece } from './clientPiece';
+import { RowLink } from './recordRows';
 import type { ClientFileForm } from './rowTexts';
 
 /** Completes the times that depend on other lines, piece by piece. */
 export class RowTimes {
-  /** In an indented document, the time of the current event. */
-  private eventTime = NaN;
-  /** The source key of that event's log stream. */
-  private stream = 0;
   /** The last time of any row. */
   private latest: number;
   /** The time of the last row, if the next one can belong to its record. */
@@ -20,36 +16,13 @@ export class RowTimes {
     this.latest = form.clock.firstMs;
   }
 
-  /** In an indented document, gives the lines the time and the log stream of their event. */
-  addEventTimes({ columns: { times, kinds, threads }, patterns, unmatched }: MatchedLines): void {
-    const { timeLine } = this.form;
-    if (timeLine === undefined) return;
-    // Matched records of the SDK already have their own time, which is not the event's. Decoded ones get it later.
-    const isRecord = Uint8Array.from(patterns, ({ sample }) => Number(sample?.kind === 'record'));
-    const isDecoded = new Uint8Array(times.length);
-    for (const row of unmatched) isDecoded[row] = 1;
-    const step = timeLine === 'before' ? 1 : -1;
-    let event = step > 0 ? this.eventTime : NaN;
-    for (let row = step > 0 ? 0 : times.length - 1; row >= 0 && row < times.length; row += step) {
-      const time = times[row] ?? NaN;
-      if (Number.isNaN(time)) times[row] = event;
-      else if (isDecoded[row] === 1 || isRecord[kinds[row] ?? 0] === 0) event = time;
-    }
-    this.eventTime = event;
-    let { stream } = this;
-    for (let row = 0; row < threads.length; row++) {
-      const key = threads[row] ?? 0;
-      if (sourceKeyOfThread(key) === 0) threads[row] = key + stream;
-      else stream = sourceKeyOfThread(key);
-    }
-    this.stream = stream;
-  }
-
   /**
    * Adds the date to times that lack one. A line without any time, as in a stack trace, inherits it from the
    * application's line above. A record of the SDK is a single line, so its time is not inherited.
    */
-  complete({ times, kinds }: PieceColumns, samples: readonly ClientLine[]): void {
+  complete(piece: ClientPiece): void {
+    const { times, kinds } = piece.columns;
+    const { samples } = piece;
     const isRecord = (row: number): boolean => samples[kinds[row] ?? 0]?.kind === 'record';
     const follow = (row: number): void => {
       const time = times[row] ?? NaN;
@@ -59,8 +32,12 @@ export class RowTimes {
     for (let row = nextUndated(times, 0); row < times.length; row = nextUndated(times, row + 1)) {
       const time = times[row] ?? NaN;
       if (row > 0) follow(row - 1);
-      if (!isRecord(row))
-        times[row] = Number.isNaN(time) ? this.inheritedTime : this.nearestDay(time);
+      if (isRecord(row)) continue;
+      if (!Number.isNaN(time)) times[row] = this.nearestDay(time);
+      else if (!Number.isNaN(this.inheritedTime) && mayInheritTime(piece, row)) {
+        times[row] = this.inheritedTime;
+        piece.rows.links[row] = (piece.rows.links[row] ?? 0) | RowLink.inheritsTime;
+      }
     }
     if (times.length > 0) follow(times.length - 1);
   }
@@ -71,6 +48,21 @@ export class RowTimes {
     const time = latest - ((latest + this.form.clock.zoneMs) % dayMs) + sinceMidnight;
     return time < latest - dayMs / 24 ? time + dayMs : time;
   }
+}
+
+/** Where records have times, one without any gets none from another, unless it continues a stack trace. */
+function mayInheritTime(piece: ClientPiece, row: number): boolean {
+  if (!piece.form.hasTimedRecords || piece.hasLink(row, RowLink.sameRecord)) return true;
+  return !piece.isWrapped(row) || isTraceRow(piece, row);
+}
+
+/** Whether a row is a line of a stack trace, without a header of its own. */
+export function isTraceRow(piece: ClientPiece, row: number): boolean {
+  const line = piece.sampleWithText(row);
+  const shape = lineShape(line);
+  if (shape !== 'text') return shape === 'frame' || shape === 'indented';
+  const role = lineRoleOf(line);
+  return role !== undefined && (role.isException || role.isCause || role.is === 'traceback');
 }
 
 /** The first row from `from` on that has no date, or the number of rows. */

@@ -121,7 +121,8 @@ function parseTime(printedTime: string | undefined): number | undefined {
   return Number.isNaN(time) ? undefined : time;
 }
 
-const hsmAddress = /\bIP: "([^"]+)", Port: \d|\bHSM (\S+):\d+ is connecting/g;
+/** In CSV or JSON that is read as plain lines, the quotes are escaped. */
+const hsmAddress = /\bIP: ["\\]?"([^"\\]+)["\\]?", Port: \d|\bHSM (\S+):\d+ is connecting/g;
 /** Other handles may be PKCS #11 sessions or objects, which are not in the audit log. */
 const keyHandle = /\bKey(?::? | created on the HSM with handle: )(\d{1,20})\b/;
 

@@ -53,9 +53,9 @@ export const nameClues = [
 const webWords =
   /jwt|[cx]srf|oauth|oidc|bearer|(?:api|auth|access|refresh|security|unexpected).token|expired|aws.?sdk/i;
 
-/** As Java, .NET, Node.js, Python, Go and Ruby print a frame, and a crashed JVM that of a library. */
+/** As Java, .NET, Node.js, Python, Go and Ruby print a frame, and a crashed JVM that of a library. CSV doubles quotes. */
 const frame =
-  /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File "[^"]{1,256}", line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc|\.\.\. \d+ (?:more|common frames omitted)$/;
+  /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File ""?[^"]{1,256}""?, line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc|\.\.\. \d+ (?:more|common frames omitted)$/;
 const exception =
   /(?:Exception|\wError)(?:: (?!(?:0x)?0+\s*$)|'?\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
 /** An exception with its package name counts at any level, because servers log standard output as INFO. */

@@ -23,7 +23,7 @@ const inconsistent = 'inconsistent';
 const kmsLogin = /(?:--username|-s|\bCU|--pin|PIN)[ =]["']?kmsuser\b/;
 /** The answer follows a prompt for the password and a blank line or two. */
 const maxAnswerLines = 5;
-const pythonFrame = /PyKCS11[\\/]__init__\.py", line \d+, in (\w+)/;
+const pythonFrame = /PyKCS11[\\/]__init__\.py""?, line \d+, in (\w+)/;
 
 /** A record that sets or needs a context has one of these, or a clue to a secret. */
 export const contextClues = ['error_code', 'PyKCS11', 'kmsuser', inconsistent, ...listedMembers];

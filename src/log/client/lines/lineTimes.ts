@@ -5,7 +5,8 @@ import { parseMonthName } from '../../time/calendarNames';
 import { parseOffsetMinutes } from '../../time/typedDate';
 import { dayMs, halfYearMs, hourMs, minuteMs } from '../../time/units';
 import { withoutDecoration } from './looksLikeClientLog';
-import { isJsonLine, unwrapRecords, type WrappedRecord } from './wrappedRecords';
+import { findInRecord, JsonLayout, type JsonRecord } from './jsonLayout';
+import { isJsonLine, timeNames, unwrapRecords, type WrappedRecord } from './wrappedRecords';
 import { isoForm, matchHeaderTime } from './headerTime';
 
 /** The defaults for a time that is printed without a zone, a year or a date. */
@@ -49,8 +50,10 @@ export function readGuessMs(rowTime: number): number | undefined {
 const rowTime = /^\d{13}(?=[,\t])|^\d{10}\.\d{6}(?= )/;
 
 /** Logs Insights uses field and value pairs instead of members. */
-const timeMember =
-  /"(@?timestamp|time|ts|@t|asctime|date|datetime|timeMillis|epochSecond|__REALTIME_TIMESTAMP)"\s*(?:,\s*"value"\s*)?:\s*"?(\d{10,19}(?:\.\d{1,9})?(?![\d-])|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[^"]{0,20})/gi;
+const timeMember = new RegExp(
+  String.raw`"(${timeNames})"\s*(?:,\s*"value"\s*)?:\s*"?(\d{10,19}(?:\.\d{1,9})?(?![\d-])|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[^"]{0,20})`,
+  'gi',
+);
 /** Docker's member comes last, after whatever the application printed. */
 const dockerTime = /"time":"(\d{4}-[^"]{14,25}Z)"\}$/;
 
@@ -66,19 +69,17 @@ export function createStampReader(
   }
   const members = [...plain.matchAll(timeMember)];
   if (members.length === 0) return ({ text }) => readTextStamp(text, logClock);
-  if (members.length === 1 || dockerTime.test(plain.slice(-48))) {
+  if (!/[}\]]\s*,?\s*[{[]/.test(plain) || dockerTime.test(plain.slice(-48))) {
     const stamp = readJsonStamp(plain, logClock);
     return () => stamp;
   }
-  // A document on one line has a time before each message, or after each.
-  const [first] = unwrapRecords(plain);
-  const ahead = Number((members[0]?.index ?? 0) < (first?.start ?? 0));
-  let at = 0;
-  return ({ start }) => {
-    if (start === first?.start) return parseMemberStamp(members[0], logClock);
-    while (at + 1 < members.length && (members[at + ahead]?.index ?? 0) < start) at++;
-    return parseMemberStamp(members[at], logClock);
-  };
+  // A document on one line has many records.
+  const layout = new JsonLayout(plain);
+  const firsts = new Map<JsonRecord | undefined, RegExpExecArray>();
+  for (const member of members.toReversed()) firsts.set(layout.recordAt(member.index), member);
+  return ({ start, text }) =>
+    parseMemberStamp(findInRecord(firsts, layout.recordAt(start)), logClock) ??
+    readTextStamp(text, logClock);
 }
 
 /** The time of a line's first record. */

@@ -8,7 +8,12 @@ import { parseCsvRows } from '../../containers/csv/csvRecord';
 import { insightsTime } from '../../containers/fields/recordOrigin';
 import { leafText, tryParseJson } from '../../containers/json/parsedJson';
 import { parseAwsCliRow } from '../../containers/text/awsCliText';
+import { findClientMessage } from '../reference/messages';
 import { isAnswerJson } from './cliAnswers';
+import { findCopiedLines } from './copiedLines';
+import { isErrorText } from './errorForms';
+import { matchHeaderTime } from './headerTime';
+import { JsonLayout } from './jsonLayout';
 import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
 
 /** A line as the client or the application wrote it. */
@@ -24,6 +29,8 @@ export interface WrappedRecord extends PrintedRecord {
   readonly end: number;
   /** Whether it is in the same JSON record as the one before, but in a later member. */
   readonly isSibling?: boolean;
+  /** Whether its line of the file has a copy of some record, which is left out. */
+  readonly hasCopy?: boolean;
 }
 
 /** A JSON record, or one member of an indented JSON document. */
@@ -34,10 +41,12 @@ const jsonMember =
 /** The members in which container runtimes, CloudWatch Logs and journalctl store a line. */
 const messageName = /^(?:log|@?message|MESSAGE)$/;
 const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?\w{1,12}/gi;
-/** Between two records of a JSON document on one line. */
-const nextElement = /[}\]]\s*,?\s*[{[]/;
-/** A row of a CSV file from the CloudWatch console begins with its time. */
-const csvStart = new RegExp(String.raw`^(?:\d{13}|${insightsTime}),`);
+/** Any string, with the colon after a name. */
+const jsonString = /"([^"\\]*(?:\\.[^"\\]*)*)"(\s*:)?/g;
+/** A row of a CSV file from the CloudWatch console or from Kibana begins with its time. */
+const csvStart = new RegExp(
+  String.raw`^(?:\d{13}|${insightsTime}|"\w{3} \d\d?, \d{4} @ [\d:.]{8,18}"),`,
+);
 /** The rest of a row whose message ends with a newline. */
 const csvRowEnd = /^"(?:,|\r?$)/;
 /** A row that is copied from a table of the ECS console: a local time, a record of the SDK and the container. */
@@ -52,31 +61,62 @@ const header =
  */
 export function unwrapRecords(line: string): readonly WrappedRecord[] {
   const plain = withoutDecoration(line.endsWith('\r') ? line.slice(0, -1) : line);
-  const messages = jsonStart.test(plain) ? findJsonMessages(plain) : findRowMessages(plain);
-  if (messages.length === 0) return splitMergedRecords(plain);
-  const records: WrappedRecord[] = [];
+  const isJson = jsonStart.test(plain);
+  const messages = isJson ? findJsonMessages(plain) : findRowMessages(plain);
+  if (messages.length > 0) return unwrapMessages(plain, messages);
+  return (isJson ? undefined : unwrapAfterPrefix(plain)) ?? splitMergedRecords(plain);
+}
+
+function unwrapMessages(
+  line: string,
+  messages: readonly WrappedRecord[],
+): readonly WrappedRecord[] {
   // A document on one line has the levels of many records.
-  const levels = plain.match(levelMember);
+  const levels = line.match(levelMember);
   const level = levels?.length === 1 ? /\w+$/.exec(levels[0])?.[0] : undefined;
-  for (const [index, { text: message, start, end }] of messages.entries()) {
-    const before = messages[index - 1];
-    const isSibling = before !== undefined && !nextElement.test(plain.slice(before.end, start));
-    // A message may have several lines, each of which may be nested JSON, as FireLens forwards it.
-    for (const part of message.match(/[^\r\n]+/g) ?? []) {
-      const inner = jsonStart.test(part)
-        ? unwrapRecords(part)
-        : splitMergedRecords(withoutDecoration(part));
-      for (const one of inner)
-        records.push({
-          text: one.text,
-          level: one.level ?? (records.length === 0 ? level : undefined),
-          start,
-          end,
-          isSibling: isSibling || one.isSibling === true,
-        });
-    }
+  const records: WrappedRecord[] = [];
+  for (let from = 0, to = 1; from < messages.length; from = to++) {
+    while (messages[to]?.isSibling === true) to++;
+    const members = messages.slice(from, to).map(splitMessage);
+    const copies = members.length > 1 ? findCopiedLines(members) : undefined;
+    const kept = members.flat().filter((one) => copies?.has(one) !== true);
+    for (const one of kept)
+      records.push({
+        text: one.text,
+        level: one.level ?? (records.length === 0 ? level : undefined),
+        start: one.start,
+        end: one.end,
+        isSibling: one.start !== kept[0]?.start || one.isSibling === true,
+        hasCopy: (copies?.size ?? 0) > 0 || one.hasCopy === true,
+      });
   }
   return records;
+}
+
+/** A message may have several lines, each of which may be nested JSON, as FireLens forwards it. */
+function splitMessage({ text, start, end }: WrappedRecord): readonly WrappedRecord[] {
+  return (text.match(/[^\r\n]+/g) ?? []).flatMap((part) => {
+    const inner = jsonStart.test(part)
+      ? unwrapRecords(part)
+      : splitMergedRecords(withoutDecoration(part));
+    return inner.map((one) => ({ ...one, start, end }));
+  });
+}
+
+/**
+ * The lines of a shipper's JSON record after a prefix, such as the time in an export to S3. An application may log JSON
+ * too, so only a container's `log` or a copied line shows that it is a wrapper.
+ */
+function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
+  const at = line.indexOf('{"');
+  if (at < 0 || !line.trimEnd().endsWith('}')) return undefined;
+  // Padding keeps the columns.
+  const json = line.slice(at).padStart(line.length);
+  const records = unwrapMessages(json, findJsonMessages(json));
+  const isWrapper = records.some(({ hasCopy }) => hasCopy) || /"log": ?"/.test(json);
+  if (records.length === 0 || !isWrapper) return undefined;
+  const prefix = line.slice(0, at);
+  return looksLikeClientLog(prefix) || isErrorText(prefix) ? undefined : records;
 }
 
 /** Whether a container runtime has split a line, so that it continues in the next. */
@@ -106,17 +146,57 @@ export function isJsonLine(line: string): boolean {
 function findJsonMessages(line: string): readonly WrappedRecord[] {
   if (isAnswerJson(line)) return [];
   const messages: WrappedRecord[] = [];
+  const isWholeMsg = line.includes('"rawmsg"') || /^\s*"msg"/.test(line);
   for (let found = jsonMember.exec(line); found !== null; found = jsonMember.exec(line)) {
     const { 1: name = '', 2: escaped = '' } = found;
-    // Go's loggers put the reason in another member, so a `msg` that is not known needs its whole record.
-    const isRead = name === 'msg' ? hasClientMark : looksLikeClientLog;
-    if (!messageName.test(name) && !isRead(escaped)) continue;
-    const end = jsonMember.lastIndex;
-    // Text with an invalid escape is shown as it is.
-    const text = escaped.includes('\\') ? leafText(tryParseJson(`"${escaped}"`)) : undefined;
-    messages.push({ text: text ?? escaped, start: end - escaped.length, end });
+    if (!isMessageMember(name, escaped, isWholeMsg)) continue;
+    messages.push(readJsonString(escaped, jsonMember.lastIndex));
   }
-  return messages;
+  const found = messages.length === 0 && isSearchResult(line) ? findListedLines(line) : messages;
+  if (found.length < 2) return found;
+  const layout = new JsonLayout(line);
+  const records = found.map(({ start }) => layout.recordAt(start));
+  return found.map((one, at) => ({
+    ...one,
+    isSibling: one.isSibling ?? records[at] === records[at - 1],
+  }));
+}
+
+/** @param isWholeMsg whether `msg` is rsyslog's, or has no other member on its line */
+function isMessageMember(name: string, escaped: string, isWholeMsg: boolean): boolean {
+  // Go's loggers put the reason in another member, so a `msg` that is not known needs its whole record.
+  if (name === 'msg') return isWholeMsg || hasClientMark(escaped);
+  if (messageName.test(name) || looksLikeClientLog(escaped)) return true;
+  return /^(?:error|exception)\.message$/.test(name) && findClientMessage(escaped) !== undefined;
+}
+
+/** @param end its column after the last character */
+function readJsonString(escaped: string, end: number): WrappedRecord {
+  // Text with an invalid escape is shown as it is.
+  const text = escaped.includes('\\') ? leafText(tryParseJson(`"${escaped}"`)) : undefined;
+  return { text: text ?? escaped, start: end - escaped.length, end };
+}
+
+/** Whether a text begins as the answer of a search engine or of Loki, whose order the query has chosen. */
+export function isSearchResult(head: string): boolean {
+  const start = head.slice(0, 1024);
+  return /^\s*\{/.test(start) && /"(?:hits"\s*:\s*[[{]|resultType"\s*:\s*"streams")/.test(start);
+}
+
+/** A search result may have its lines in arrays, which would otherwise be read as one long line. */
+function findListedLines(line: string): readonly WrappedRecord[] {
+  return [...line.matchAll(jsonString)].flatMap(({ 1: escaped = '', 2: colon, index }) => {
+    if (colon !== undefined || !isListedLine(escaped)) return [];
+    const record = readJsonString(escaped, index + 1 + escaped.length);
+    return /,\s?$/.test(line.slice(index - 2, index)) ? { ...record, isSibling: false } : record;
+  });
+}
+
+function isListedLine(escaped: string): boolean {
+  const header = matchHeaderTime(escaped)?.[0];
+  return (
+    (header !== undefined && escaped.includes(' ', header.length)) || looksLikeClientLog(escaped)
+  );
 }
 
 function cellsOf(line: string): readonly string[] {
@@ -131,10 +211,14 @@ export function csvCells(line: string): readonly string[] {
 
 function findRowMessages(line: string): readonly WrappedRecord[] {
   const cells = csvCells(line);
-  const quoted = cells.find((cell) => cell && line.includes(`,"${cell.replaceAll('"', '""')}`));
+  const quoted = cells.filter((cell) => cell && line.includes(`,"${cell.replaceAll('"', '""')}`));
+  // Kibana quotes ids and paths too.
+  const spaced = quoted.filter((cell) => cell.includes(' '));
   const text =
-    quoted ??
+    (spaced.length > 1 ? spaced.find(looksLikeClientLog) : undefined) ??
+    spaced[0] ??
     cells.find(looksLikeClientLog) ??
+    quoted[0] ??
     parseAwsCliRow(line)?.message ??
     tableRow.exec(line)?.[1];
   return text === undefined ? [] : [{ text, start: 0, end: line.length }];
@@ -162,6 +246,11 @@ export function isCsvExport(head: string): boolean {
   return csvStart.test(head) || isCsvHeader(head.slice(0, 1024));
 }
 
+/** Whether a text begins with the names of columns, as any CSV file does. */
+export function hasColumnNames(head: string): boolean {
+  return /^\ufeff?"?[\w@.-]+"?(?:,"?[\w@.-]+"?)+\r?\n/.test(head.slice(0, 4096));
+}
+
 /** Whether a line of a CSV export has no message. */
 export function isCsvStructure(line: string): boolean {
   return csvRowEnd.test(line) || isCsvHeader(line);
@@ -175,40 +264,62 @@ function isCsvHeader(text: string): boolean {
 const exportStart =
   /^(?:(?:```|\/\/|#|.{0,200}\baws .{0,200}\blogs ).*[\r\n]+){0,3}\s*[[{][ \t]*[\r\n]/;
 
-/** Whether a text begins as indented JSON from CloudWatch Logs or Logs Insights. */
+/** The members that hold the time of a record. */
+export const timeNames =
+  '@?timestamp|time|ts|@t|asctime|date|datetime|timeMillis|epochSecond|__REALTIME_TIMESTAMP';
+const timeLine = new RegExp(String.raw`^[ \t]*"(?:${timeNames})" ?: ?"?\d{4}`, 'im');
+const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|_raw|timeUnixNano)" ?: ?"/m;
+/** A string that has a line of its own, because it is in an array. */
+const listedString = /^\s*"[^"\\]*(?:\\.[^"\\]*)*",?\s*$/;
+
+/** Whether a text begins as indented JSON from CloudWatch Logs, Logs Insights, the journal or another store of logs. */
 export function isIndentedExport(head: string): boolean {
-  return exportStart.test(head) && /"(?:events|logEvents|ingestionTime|@message)"/.test(head);
+  if (!exportStart.test(head)) return false;
+  if (/"(?:events|logEvents|ingestionTime|@message)"/.test(head)) return true;
+  const hasRecords = isSearchResult(head) || hasTimeLines(head) || recordLine.test(head);
+  // An application may begin its log with a document, and the CloudHSM CLI answers with one.
+  return hasRecords && !/^[^\s[\]{}]|"error_code": ?\d/m.test(head);
+}
+
+/** Whether a text is JSON or CSV whose records have times of their own, even in a form that is not read. */
+export function hasTimedRecords(head: string): boolean {
+  return (
+    isCsvExport(head) || /"(?:[\w@.]{0,32}(?:time|date)\w{0,32}|ts|@t)" ?: ?"?\d{4}/i.test(head)
+  );
 }
 
 /** A line of an indented export, ready for `unwrapRecords`; empty if it has only brackets, times or ids. */
 export function exportedLine(line: string, previous: string): string {
-  if (previous.trimEnd().endsWith('"@message",')) return exportedMessage(line);
-  const isStructure = /^\s*(?:[[\]{},]+\s*$|"(?!@?message"|log")[^"]*":)/.test(line);
-  return isStructure && !looksLikeClientLog(line) ? '' : line;
+  if (/"(?:@message|log)",$/.test(previous.slice(-16).trimEnd())) return exportedMessage(line);
+  if (listedString.test(line)) return isListedLine(line.trim()) ? exportedMessage(line) : '';
+  if (/^\s*(?:[[\]{},]+|\d+,?)\s*$/.test(line)) return '';
+  if (!/^\s*"[^"]*" ?:/.test(line) || findJsonMessages(line).length > 0) return line;
+  return looksLikeClientLog(line) || findClientMessage(line) !== undefined ? line : '';
 }
 
 /** A line of an indented export as a member, if it has the time of an event. */
 export function exportedTime(line: string, previous: string): string | undefined {
   if (previous.trimEnd().endsWith('"@timestamp",')) return line.replace('"value"', '"@timestamp"');
-  return /^\s*"@?timestamp":/i.test(line) ? line : undefined;
+  return timeLine.test(line) ? line : undefined;
 }
 
-/** Whether an indented export has the time of an event before or after its message. */
-export function exportOrder(head: string): 'before' | 'after' | undefined {
-  const time = head.search(/^\s*(?:"field": *)?"@?timestamp"/im);
-  if (time < 0) return undefined;
-  return /"@?message"/i.test(head.slice(0, time)) ? 'after' : 'before';
+/** Whether an indented export has the times of its events, on lines of their own. */
+export function hasTimeLines(head: string): boolean {
+  return timeLine.test(head) || /"field": *"@timestamp"/.test(head);
 }
 
 /** Like `exportedLine`, for a line known to hold a message. */
 export function exportedMessage(line: string): string {
-  return line.replace(/^(\s*)"value"/, '$1"message"');
+  return listedString.test(line)
+    ? `"message":${line}`
+    : line.replace(/^(\s*)"value"/, '$1"message"');
 }
 
-/** Logs Insights prints the name of a field on one line and its value on the next. */
+/** Logs Insights prints the name of a field on one line and its value on the next, and so is a string in an array. */
 export function dependsOnNeighbour(line: string): boolean {
   return (
-    /"@(?:message|timestamp)",/.test(line) ||
+    /"(?:@message|@timestamp|log)",/.test(line) ||
+    listedString.test(line) ||
     (line.includes('"value"') && !looksLikeClientLog(line))
   );
 }

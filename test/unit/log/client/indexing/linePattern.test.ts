@@ -12,6 +12,7 @@ import { indexClientLog } from '../../../../../src/log/client/indexing/clientInd
 import type { ClientLine } from '../../../../../src/log/client/lines/clientLine';
 import { findRemedyFromCause } from '../../../../../src/log/client/failureCauses';
 import { withRemedy } from '../../../../../src/log/client/lines/clientLine';
+import type { ClientPiece } from '../../../../../src/log/client/indexing/clientPiece';
 import { ClientReader } from '../../../../../src/log/client/indexing/clientReader';
 import { matchClientRows } from '../../../../../src/log/client/clientSearch';
 import { decodeClientLines } from '../../../../../src/log/client/lines/decodeClientLine';
@@ -163,14 +164,21 @@ describe('client lines that are recognised by a pattern', () => {
           .join(random.pick([':', ': ', ' : ']));
       const json = Array.from({ length: 3000 }, () => {
         const line = random.pick([`{${member()},${member()}}`, `  ${member()},`]);
-        return `${line.slice(0, random.integer(1, 80)).replace('K', random.pick(['K', '\\u004b']))}\n`;
+        const cut = line
+          .slice(0, random.integer(1, 80))
+          .replace('K', random.pick(['K', '\\u004b']));
+        // Equal lines in one record would count once.
+        return `[\n${cut}\n`;
       });
-      const read = (text: string) => new ClientReader(head).read(Buffer.from(text));
-      const rows = (piece: ReturnType<typeof read>) =>
+      const read = (text: string) => {
+        const reader = new ClientReader(head);
+        return [reader.read(Buffer.from(text)), reader.end()];
+      };
+      const rows = (piece: ClientPiece) =>
         Array.from(piece.kinds, (_, row) => [piece.sample(row).codes, piece.line(row)]);
-      const piece = read(json.join('\n'));
-      assert.ok(piece.patterns.some((pattern) => pattern?.bytes.length === 0));
-      assert.deepEqual(rows(piece), json.map(read).flatMap(rows));
+      const pieces = read(json.join('\n'));
+      assert.ok(pieces.flatMap(({ patterns }) => patterns).some((one) => one?.bytes.length === 0));
+      assert.deepEqual(pieces.flatMap(rows), json.flatMap(read).flatMap(rows));
     });
   }
 

@@ -14,7 +14,7 @@ function toLine(day: string): string {
 }
 
 function readDays(lines: readonly string[]): readonly string[] {
-  const log = atOnce(indexClientLog(`${lines.join('\n')}\n`));
+  const log = atOnce(indexClientLog(`${lines.join('\n')}\n`, { isInOrder: true }));
   return [...log.times.filter(Number.isFinite)].map((usecs) =>
     new Date(usecs / 1000).toISOString().slice(0, 10),
   );

@@ -101,7 +101,9 @@ describe('the time of an application’s line', () => {
   }
 
   it('is the fetched event’s time, unless the record has its own', () => {
-    const log = atOnce(indexClientLog(`${morning}\n${exception}`, (line) => timeMs + line));
+    const log = atOnce(
+      indexClientLog(`${morning}\n${exception}`, { eventTimeMs: (line) => timeMs + line }),
+    );
     assert.deepEqual([log.line(0).timeMs, log.line(1).timeMs], [morningMs, timeMs + 2]);
   });
 

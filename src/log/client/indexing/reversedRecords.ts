@@ -1,0 +1,104 @@
+/** Turns the pieces of a log that is newest first into those of the same log, oldest first. */
+import { lineRoleOf } from '../lineRoles';
+import { ContextTracker } from '../lines/lineContext';
+import type { ClientPiece } from './clientPiece';
+import { RowLink } from './recordRows';
+import { isTraceRow, RowTimes } from './rowTimes';
+
+/** Some rows of a piece, in their new order. */
+interface PieceRun {
+  /** Which of the pieces they are from. */
+  readonly index: number;
+  readonly rows: readonly number[];
+}
+
+/**
+ * A stack trace whose lines were shipped one by one is reversed with them. If they have the same time, a sort may
+ * also leave them as they were.
+ */
+type TraceOrder = 'reversed' | 'forward' | 'unknown';
+
+/** Reverses the records, but not the lines within one. What depends on the line above is worked out again. */
+export function* reverseRecords(
+  pieces: readonly ClientPiece[],
+): Generator<PieceRun & { readonly piece: ClientPiece }> {
+  const contexts = new ContextTracker();
+  let times: RowTimes | undefined;
+  for (const { index, rows } of listRuns(pieces, findTraceOrder(pieces))) {
+    const source = pieces[index];
+    if (source === undefined || rows.length === 0) continue;
+    const piece = source.select(rows, { ...source.form, isNewestFirst: false });
+    for (let row = 0; row < piece.length; row++) {
+      if (piece.hasLink(row, RowLink.inheritsTime)) piece.columns.times[row] = NaN;
+      if (piece.pattern(row) === undefined || contexts.isAwaiting)
+        piece.setContext(row, contexts.next(piece.record(row).text));
+    }
+    times ??= new RowTimes(piece.form);
+    times.complete(piece);
+    yield { index, rows, piece };
+  }
+}
+
+/** A record may go on in later pieces. The lines above the first record stay first. */
+function listRuns(pieces: readonly ClientPiece[], traces: TraceOrder): readonly PieceRun[] {
+  const runs: PieceRun[] = [];
+  let continued: PieceRun[] = [];
+  for (const [index, piece] of [...pieces.entries()].reverse()) {
+    let rows: number[] = [];
+    let end = piece.length;
+    for (let start = end - 1; start >= 0; start--) {
+      const above = start > 0 ? piece.columns.times[start - 1] : lastTimeOf(pieces[index - 1]);
+      if (!beginsRecord(piece, start, traces, above)) continue;
+      for (let row = start; row < end; row++) rows.push(row);
+      end = start;
+      if (continued.length === 0) continue;
+      runs.push({ index, rows }, ...continued.reverse());
+      rows = [];
+      continued = [];
+    }
+    runs.push({ index, rows });
+    if (end > 0) continued.push({ index, rows: Array.from({ length: end }, (_, row) => row) });
+  }
+  return [...continued.reverse(), ...runs];
+}
+
+function lastTimeOf(piece: ClientPiece | undefined): number | undefined {
+  return piece?.columns.times.at(-1);
+}
+
+/** @param aboveMs the time of the row above */
+function beginsRecord(
+  piece: ClientPiece,
+  row: number,
+  traces: TraceOrder,
+  aboveMs: number | undefined,
+): boolean {
+  if (piece.hasLink(row, RowLink.sameRecord)) return false;
+  if (traces === 'reversed' || piece.sample(row).kind === 'record') return true;
+  if (!piece.hasOwnTime(row) && !piece.isWrapped(row)) return false;
+  const isTied = Object.is(piece.columns.times[row], aboveMs);
+  return !(traces === 'forward' && isTied && isTraceRow(piece, row));
+}
+
+/** Looks on which side of an exception, or of Python's heading, the frames are. */
+function findTraceOrder(pieces: readonly ClientPiece[]): TraceOrder {
+  let balance = 0;
+  for (const [index, piece] of pieces.entries()) {
+    const frames = piece.samples.map(lineRoleOf).map((role) => {
+      if (role?.is === 'traceback') return /\sFile "/;
+      return role?.isException === true ? /\sat \S+[\s(]/ : undefined;
+    });
+    for (let row = 0; row < piece.length; row++) {
+      const frame = frames[piece.kinds[row] ?? 0];
+      if (frame === undefined || piece.hasLink(row, RowLink.sameRecord)) continue;
+      const isFrameAt = (other: ClientPiece | undefined, at: number): boolean =>
+        other !== undefined && frame.test(other.text(at)) && isTraceRow(other, at);
+      const above = row > 0 ? piece : pieces[index - 1];
+      const below = row + 1 < piece.length ? piece : pieces[index + 1];
+      if (isFrameAt(below, below === piece ? row + 1 : 0)) balance++;
+      if (isTraceRow(piece, row) && isFrameAt(above, (row || (above?.length ?? 0)) - 1)) balance--;
+    }
+  }
+  if (balance === 0) return 'unknown';
+  return balance > 0 ? 'forward' : 'reversed';
+}

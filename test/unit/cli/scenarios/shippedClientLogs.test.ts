@@ -1,0 +1,241 @@
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { findRowAt, type ClientLog } from '../../../../src/log/client/clientLog';
+import {
+  describeClientFailure,
+  formatFailureTitle,
+} from '../../../../src/log/client/describeClientFailure';
+import { describeClientRow } from '../../../../src/log/client/describeClientRow';
+import { ClientIndex, indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
+import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { clientRecord, connectedLine, connectingLine } from '../../../fixtures/clientLines';
+import { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
+import { emptyExplorer, eventLinesOf } from '../../../fixtures/exploredCluster';
+import { hoverText } from '../../../fixtures/hoverText';
+import {
+  generateRecords,
+  lineShapes,
+  recordShapes,
+  refusedLogin,
+  splitIntoLines,
+  type ShippedRecord,
+} from '../../../fixtures/shippedLogs';
+import { caseCount } from '../../../host/caseCount';
+import { runCommand } from '../fakeIo';
+
+function indexInChunks(text: string, chunkBytes: number): ClientLog {
+  const reader = new ClientReader(text.slice(0, 1 << 16));
+  const index = new ClientIndex();
+  const bytes = Buffer.from(text);
+  for (let at = 0; at < bytes.length; at += chunkBytes)
+    index.add(reader.read(bytes.subarray(at, at + chunkBytes)));
+  index.add(reader.end());
+  return atOnce(index.finish());
+}
+
+const index = (text: string): ClientLog => atOnce(indexClientLog(text));
+
+const factsOf = ({ failures }: ClientLog) =>
+  failures.map((failure) => ({
+    count: failure.count,
+    first: failure.first.line.timeMs,
+    last: failure.last.timeMs,
+    connected: failure.connected?.line.timeMs,
+    call: failure.result?.line.function,
+    advice: describeClientFailure(failure).sentences,
+  }));
+
+const run = (args: readonly string[], log: string) =>
+  runCommand([...args, 'app.log'], { 'app.log': log });
+
+const timeAt = (minute: number): number => Date.UTC(2026, 2, 2, 9, minute);
+const partsAt = (minute: number) => ({ time: new Date(timeAt(minute)).toISOString() });
+const unreachable: readonly ShippedRecord[] = [0, 1, 30, 35, 40].map((minute) => ({
+  timeMs: timeAt(minute),
+  text: (minute === 1 ? connectedLine : connectingLine)('10.9.1.7', partsAt(minute)),
+}));
+
+describe('the failures of a generated client log', () => {
+  // The longer logs are matched by patterns.
+  const logs = fc.tuple(fc.nat(), fc.constantFrom(2, 6, 20, 150));
+  const chunks = fc.constantFrom(97, 1500, 1 << 16);
+
+  function assertSameAsPlain(save: (records: readonly ShippedRecord[]) => readonly string[]): void {
+    fc.assert(
+      fc.property(logs, chunks, ([seed, steps], chunkBytes) => {
+        const records = generateRecords(seed, steps);
+        const expected = factsOf(index(recordShapes.text(records)));
+        for (const text of save(records))
+          assert.deepEqual(factsOf(indexInChunks(text, chunkBytes)), expected);
+      }),
+      { numRuns: caseCount(10) },
+    );
+  }
+
+  for (const [name, shape] of Object.entries(recordShapes)) {
+    it(`are those of the plain log in both orders, saved as ${name} @slow`, () =>
+      assertSameAsPlain((records) => [shape(records), shape(records.toReversed())]));
+  }
+
+  for (const [name, shape] of Object.entries(lineShapes)) {
+    it(`are those of the plain log in both orders, saved line by line as ${name} @slow`, () =>
+      assertSameAsPlain((records) => [
+        shape(splitIntoLines(records)),
+        shape(splitIntoLines(records).toReversed()),
+        shape(splitIntoLines(records.toReversed())),
+      ]));
+  }
+});
+
+describe('a client log that is newest first', () => {
+  const text = recordShapes['Logs Insights, as CSV'](unreachable.toReversed());
+  const title = '10.9.1.7: connecting since 09:30, 3 attempts';
+
+  it('has the same failure in summary, state, explain and the index, with the line of the file', async () => {
+    for (const command of ['summary', 'state']) {
+      const { stdout, stderr, code } = await run([command], text);
+      assert.deepEqual([code, stderr], [0, '']);
+      assert.ok(stdout.includes(`${title}\n    app.log:4, 3 times`), stdout);
+    }
+    const { stdout } = await runCommand(['explain', '-'], { '-': text });
+    assert.ok(stdout.includes(title), stdout);
+    assert.deepEqual(
+      index(text).failures.map((failure) => [formatFailureTitle(failure), failure.last.at]),
+      [[title, 1]],
+    );
+  });
+
+  it('counts only the selected lines', async () => {
+    const { stdout } = await run(['state', '--at', partsAt(36).time], text);
+    assert.match(stdout, /connecting since 09:30, 2 attempts/);
+  });
+
+  it('links a return code to its cause, which is below it', () => {
+    const cause = clientRecord({
+      ...partsAt(1),
+      message: 'Key 7 does not meet the availability requirements',
+    });
+    const log = index([clientRecord(partsAt(2)), cause].join('\n'));
+    const description = describeClientRow(
+      log,
+      findRowAt(log, 1)!,
+      (row) => log.lineNumber(row) - 1,
+    );
+    assert.match(hoverText(description!), /The cause is on .*line 2/);
+  });
+
+  it('has the same remedies in decode, which keeps the order of the file', async () => {
+    const message = 'Key 7 does not meet the availability requirements';
+    const lines = [
+      clientRecord({ ...partsAt(1), message }),
+      clientRecord({ time: '2026-03-02T09:01:00.001Z' }),
+    ];
+    const remedies = async (log: readonly string[]) =>
+      (await run(['decode', '--format', 'ndjson'], `${log.join('\n')}\n`)).stdout.match(
+        /"remedy":"[^"]*/g,
+      );
+    assert.deepEqual(await remedies(lines.toReversed()), (await remedies(lines))!.toReversed());
+  });
+
+  it('has an id for each row of the explorer that finds that row again', () => {
+    const log = index(recordShapes['an array on one line'](unreachable.toReversed()));
+    const model = emptyExplorer(new SimulatedCluster(1));
+    atOnce(model.setLogs([], false, { clients: [{ log, name: 'app.log' }] }));
+    assert.ok(eventLinesOf(model).length > 0);
+    for (const one of [log, index(text)])
+      for (const row of one.kinds.keys())
+        assert.equal(findRowAt(one, one.lineNumber(row), one.recordInLine(row)), row);
+  });
+
+  it('is reversed by the times of its wrapper if two threads have printed theirs out of order', () => {
+    const late = { timeMs: timeAt(30) + 9, text: clientRecord({ ...partsAt(29), level: 'INFO' }) };
+    const records = unreachable.toSpliced(3, 0, late).toReversed();
+    for (const name of ['Logstash', 'Logstash, indented', 'an array on one line'] as const)
+      assert.equal(
+        formatFailureTitle(index(recordShapes[name](records)).failures[0]!),
+        title,
+        name,
+      );
+  });
+
+  it('joins the lines of an answer of the CloudHSM CLI that were shipped one by one', () => {
+    const answer = JSON.stringify({ error_code: 1, data: 'Nobody has seen this' }, undefined, 2);
+    const lines = answer.split('\n').map((line, at) => ({ timeMs: timeAt(0) + at, text: line }));
+    assert.deepEqual(
+      index(lineShapes.Docker(lines.toReversed())).failures.map((one) => formatFailureTitle(one)),
+      ['Nobody has seen this'],
+    );
+  });
+
+  it('is read from the top, with a note, if one time rises', async () => {
+    const mixed = recordShapes.text([...unreachable.toReversed(), unreachable[2]!]);
+    const { stdout, stderr, code } = await run(['summary'], mixed);
+    assert.match(stdout, /since 09:40/);
+    assert.match(stderr, /^cloudhsm-logs: app\.log: most of this log is newest first, but not all/);
+    assert.equal(code, 0);
+  });
+
+  it('is refused if it is a search result that is sorted by something else', async () => {
+    const shuffled = [3, 0, 4, 2, 1].map((at) => unreachable[at]!);
+    const { stderr, code } = await run(['summary'], recordShapes['a search result'](shuffled));
+    assert.match(stderr, /not sorted by time.* Export it sorted by time/);
+    assert.equal(code, 2);
+  });
+});
+
+describe('a JSON record of a client log', () => {
+  const [type = '', message = ''] = refusedLogin.split(/: (.*)/);
+  const stack = `${refusedLogin}\n\tat shop.Login.run(Login.java:12)\n`;
+  const { time } = partsAt(1);
+  const bothForms = (records: readonly object[]): readonly string[] => [
+    records.map((record) => JSON.stringify(record)).join('\n'),
+    JSON.stringify(records),
+    JSON.stringify(records, undefined, 2),
+  ];
+
+  const errors = {
+    'error.type': { 'error.type': type, 'error.message': message, 'error.stack_trace': stack },
+    'exception.type': { 'exception.stacktrace': stack, 'exception.type': type },
+    'a nested type and message': { error: { type, message } },
+    'a type and a message': { 'error.type': type, 'error.message': message },
+    'a type alone': { 'error.type': type },
+  };
+  for (const [name, error] of Object.entries(errors)) {
+    it(`has one failure with ${name}`, () => {
+      const record = { '@timestamp': time, message: 'Cannot log in', ...error };
+      for (const text of bothForms([record]))
+        assert.deepEqual(
+          index(text).failures.map(({ count }) => count),
+          [1],
+          text,
+        );
+    });
+  }
+
+  it('has two failures if its members differ only in digits, even after many records with copies', () => {
+    const key = (handle: number): string =>
+      clientRecord({ message: `Key ${handle} does not meet the availability requirements` });
+    const record = (msg: string, rawmsg: string): string => `${JSON.stringify({ msg, rawmsg })}\n`;
+    const log = index(record(key(11), key(11)).repeat(500) + record(key(11), key(12)));
+    assert.deepEqual(
+      log.failures.map(({ count }) => count),
+      [502],
+    );
+  });
+
+  it('gets no time from another record, unless it continues a stack trace', () => {
+    const records = [
+      { message: 'Cfm3LoginHSM returned: 0xa3', time },
+      { message: 'C_Sign failed with error CKR_KEY_HANDLE_INVALID : 0x00000060' },
+      { message: 'Cannot log in', time: partsAt(5).time },
+      { message: refusedLogin },
+    ];
+    for (const text of bothForms(records))
+      assert.deepEqual(
+        [...index(text).times],
+        [1, NaN, 5, 5].map((at) => timeAt(at) * 1000),
+        text,
+      );
+  });
+});
