@@ -38,6 +38,9 @@ import {
 /** The names that the client SDKs give their logs. */
 const clientLogName = /^cloudhsm[-_](?:pkcs11|jce|cli|ksp|openssl|dyn|client)[\w-]*\.log/;
 
+/** The endings of compressed files that cannot be read. */
+const packedEnding = /\.(?:zstd?|xz|bz2|lz4|lzma|lz|lzo|br|sz|7z|Z)$/;
+
 /** What rotated logs share: a path without dates, numbers, `.log` and `.gz`. */
 function stemOf(file: string): string {
   return join(dirname(file), basename(file).replace(/(?:\.log|\.gz|[-_.]\d+)(?![a-z\d])/g, ''));
@@ -314,8 +317,19 @@ export class InputNotes {
     const used = new Set([...this.files.keys(), ...this.listingFiles]);
     for (const [copy, file] of this.copies) if (used.has(file)) used.add(copy);
     const read = new Set(Array.from(used, (file) => this.folders.get(file)));
-    for (const note of this.skipped.notes(read, [...this.files.values()])) this.addNote(note);
+    const isRotation = (file: string): boolean => this.isUnreadRotation(file);
+    for (const note of this.skipped.notes(read, [...this.files.values()], isRotation))
+      this.addNote(note);
     this.identifyFaults();
+  }
+
+  /** Whether a compressed file belongs to a client log that was read, and does not lie there in another form too. */
+  private isUnreadRotation(file: string): boolean {
+    const unpacked = file.replace(packedEnding, '');
+    if (unpacked === file || !this.clientStems.has(stemOf(unpacked))) return false;
+    return [unpacked, `${unpacked}.gz`].every(
+      (other) => !this.files.has(other) && this.disk.identify?.(other) === undefined,
+    );
   }
 
   private reportOtherText(tally: FileTally, showsStrayText: boolean): void {

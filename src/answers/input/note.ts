@@ -30,6 +30,8 @@ export const noteKinds = {
   'unknown-log': { exitCode: 1, effect: 'unknown-file' },
   /** Any other file without events in a folder, if there is evidence that it holds events, or should. */
   'unknown-file': { exitCode: 0, effect: 'unknown-file' },
+  /** A compressed rotation of a client log that was read. */
+  'unread-rotation': { exitCode: 2, effect: 'unknown-file' },
   /** A client log whose records are in no order that can be established. */
   unsorted: { exitCode: 2, effect: 'harmless' },
   /** A client log that is read from the top, although it is mostly newest first. */

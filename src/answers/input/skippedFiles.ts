@@ -34,8 +34,15 @@ export class SkippedFiles {
     known.records.ofOtherGroups += records.ofOtherGroups;
   }
 
-  /** @param read the folders that hold a log. Any other is reported as having no events. */
-  *notes(read: ReadonlySet<string | undefined>, logs: readonly ReadFile[]): Iterable<Note> {
+  /**
+   * @param read the folders that hold a log. Any other is reported as having no events.
+   * @param isRotation whether a file has lines of a client log that no other file has
+   */
+  *notes(
+    read: ReadonlySet<string | undefined>,
+    logs: readonly ReadFile[],
+    isRotation: (file: string) => boolean,
+  ): Iterable<Note> {
     let expected: ExpectedLogs | undefined;
     for (const [folder, { records, files }] of this.folders) {
       const about = (sentence: string, file = folder): Note => ({
@@ -49,7 +56,9 @@ export class SkippedFiles {
         expected ??= new ExpectedLogs(logs);
         const name = relative(folder, file) || basename(file);
         const code = hsmOfFileName(file) ? 'unknown-log' : 'unknown-file';
-        if (content === 'events')
+        if (content === 'events' && isRotation(file))
+          yield { code: 'unread-rotation', file, sentence: unreadRotationMessage() };
+        else if (content === 'events')
           yield { code, file, sentence: l10n.t('it may be a log, but {0}', message) };
         else if (expected.isMissingLog(file, name, content))
           yield { code, file, sentence: failedDownloadMessage() };
@@ -74,6 +83,12 @@ function noEventsMessage(skipped: SkippedFile | undefined): string {
   return skipped instanceof SkippedCheckpoint
     ? l10n.t('there are no audit events in it. To use a checkpoint, verify the logs against it.')
     : l10n.t('there are no audit events in it.');
+}
+
+function unreadRotationMessage(): string {
+  return l10n.t(
+    'this rotation of a client log is in an unsupported compression format, so its failures are missing. Unpack it into the same folder.',
+  );
 }
 
 function failedDownloadMessage(): string {

@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { findRowAt, type ClientLog } from '../../../../src/log/client/clientLog';
 import {
@@ -22,7 +25,7 @@ import {
   type ShippedRecord,
 } from '../../../fixtures/shippedLogs';
 import { caseCount } from '../../../host/caseCount';
-import { runCommand } from '../fakeIo';
+import { runCommand, runOnDisk } from '../fakeIo';
 
 function indexInChunks(text: string, chunkBytes: number): ClientLog {
   const reader = new ClientReader(text.slice(0, 1 << 16));
@@ -237,5 +240,34 @@ describe('a JSON record of a client log', () => {
         [1, NaN, 5, 5].map((at) => timeAt(at) * 1000),
         text,
       );
+  });
+});
+
+describe('a compressed file beside a client log', () => {
+  const zstd = Buffer.from('28b52ffd0458210000746578740a', 'hex');
+  const clean = recordShapes.text(unreachable.slice(0, 2));
+  let folder: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'rotated-'));
+    writeFileSync(join(folder, 'cloudhsm-pkcs11.log'), clean);
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  for (const command of ['summary', 'decode', 'state']) {
+    it(`makes ${command} exit with 2 if it is a rotation that cannot be read`, async () => {
+      writeFileSync(join(folder, 'cloudhsm-pkcs11.log.1.zst'), zstd);
+      const { code, stderr } = await runOnDisk([command, folder]);
+      assert.match(stderr, /log\.1\.zst: this rotation of a client log .* Unpack it/);
+      assert.equal(code, 2);
+    });
+  }
+
+  it('stays a note if it is unpacked beside it, or has another stem', async () => {
+    writeFileSync(join(folder, 'cloudhsm-pkcs11.log.1.zst'), zstd);
+    writeFileSync(join(folder, 'cloudhsm-pkcs11.log.1'), clean);
+    writeFileSync(join(folder, 'syslog.1.zst'), zstd);
+    const { code, stderr } = await runOnDisk(['summary', folder]);
+    assert.equal(stderr.match(/it may be a log, but/g)?.length, 2);
+    assert.equal(code, 0);
   });
 });
