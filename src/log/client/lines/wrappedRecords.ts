@@ -246,9 +246,11 @@ export function isCsvExport(head: string): boolean {
   return csvStart.test(head) || isCsvHeader(head.slice(0, 1024));
 }
 
-/** Whether a text begins with the names of columns, as any CSV file does. */
-export function hasColumnNames(head: string): boolean {
-  return /^\ufeff?"?[\w@.-]+"?(?:,"?[\w@.-]+"?)+\r?\n/.test(head.slice(0, 4096));
+/** Whether a text begins as any CSV file: with the names of columns, or with a console's rows below a title. */
+export function hasCells(head: string): boolean {
+  const lines = head.slice(0, 4096).split(/\r?\n/, 8);
+  const hasNames = /^\ufeff?"?[\w@.-]+"?(?:,"?[\w@.-]+"?)+$/.test(lines[0] ?? '');
+  return hasNames || lines.some((line) => csvStart.test(line));
 }
 
 /** Whether a line of a CSV export has no message. */
