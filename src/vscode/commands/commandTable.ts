@@ -56,6 +56,7 @@ export const commandHandlers: Readonly<Record<HandlerId, CommandFactory>> = {
   'cloudhsm.editConnections': connections.editConnections,
   'cloudhsm.estimateQuery': queries.estimateQuery,
   'cloudhsm.explore': explorer.explore,
+  'cloudhsm.exploreCluster': explorer.explore,
   'cloudhsm.exploreFiles': explorer.explore,
   'cloudhsm.exportEvents': exportEvents,
   'cloudhsm.exportEvidence': exportEvidence,

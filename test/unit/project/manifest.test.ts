@@ -90,7 +90,14 @@ describe('the commands of the extension', () => {
   });
 
   it('are in the palette, unless they need what was clicked or another command does the same', () => {
-    const ofRows = ['retry', 'refreshRow', 'loadMore', 'clearNameFilter', 'removeFavourite'];
+    const ofRows = [
+      'retry',
+      'refreshRow',
+      'loadMore',
+      'clearNameFilter',
+      'removeFavourite',
+      'exploreCluster',
+    ];
     const repeats = ['openLargeLog', 'compareTwoTimes', 'filterEvents'];
     assert.deepEqual(
       new Set(hidden.filter((command) => !command?.startsWith('cloudhsm.row.'))),
@@ -140,7 +147,7 @@ describe('the commands of the extension', () => {
       'cloudhsm.copyArn',
       'cloudhsm.copyName',
       'cloudhsm.downloadStream',
-      'cloudhsm.explore',
+      'cloudhsm.exploreCluster',
       'cloudhsm.openInConsole',
       'cloudhsm.openStream',
       'cloudhsm.openStreamDecoded',

@@ -218,7 +218,8 @@ describe('a cluster with a replaced HSM and a password that only some clients go
 
   it('opens a stream’s incident in the cluster’s tab without Live, where Back restores the search', async () => {
     await showStreams();
-    await explorer.open(cluster);
+    await rowMenu(window(), cluster, 'Open Cluster Decoded');
+    await explorer.waitForCoverage(new RegExp(`^${total} events`));
     await explorer.find('logout');
     await rowMenu(window(), refusing, 'Open Stream Decoded');
     await waitForStream(refusing);
