@@ -32,8 +32,8 @@ export class FetchedStream extends FetchedLog {
   /** The pagination token for the previous page; undefined to request it by time. */
   private olderToken: string | undefined;
   private isOpen = true;
-  /** Whether `checkStart` is waiting for its answer, or has had one. */
-  private isStartChecked = false;
+  /** Set while `checkStart` is waiting for its answer, and once it has had one. */
+  private startCheck: AbortController | undefined;
 
   get text(): string {
     return this.fetched.text;
@@ -68,14 +68,16 @@ export class FetchedStream extends FetchedLog {
    */
   async checkStart(): Promise<boolean> {
     const isShort = this.isLoaded && this.hasOlder && this.eventCount < firstPageEvents;
-    if (!isShort || this.hasFailed || this.isStartChecked) return false;
-    this.isStartChecked = true;
+    if (!isShort || this.hasFailed || this.startCheck !== undefined) return false;
+    this.startCheck = new AbortController();
+    const signal = this.fetchSignal(this.startCheck.signal);
     const { olderGap: gap, olderToken: token } = this;
     const readAt = this.nowMs();
     try {
-      const page = await this.peekOlder(this.fetchSignal(undefined));
+      const page = await this.peekOlder(signal);
       if (page?.events.length !== 0 || page.next !== undefined) return false;
       await this.enqueue(undefined, () => {
+        signal.throwIfAborted();
         // Another fetch may have moved on meanwhile.
         if (this.hasOlder && gap === this.olderGap && token === this.olderToken)
           this.takeStart(page, readAt);
@@ -83,9 +85,14 @@ export class FetchedStream extends FetchedLog {
       });
       return !this.hasOlder;
     } catch (error) {
-      this.isStartChecked = false;
+      this.startCheck = undefined;
       throw error;
     }
+  }
+
+  /** Ends a `checkStart` that is still waiting, and no other fetch. */
+  stopStartCheck(): void {
+    this.startCheck?.abort();
   }
 
   private async peekOlder(signal: AbortSignal): Promise<EventPage | undefined> {

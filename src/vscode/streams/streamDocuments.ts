@@ -102,6 +102,7 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
       await replacement.load(signal, 'newest');
       // A cancelled time range resolves with the part that it has.
       signal.throwIfAborted();
+      this.stopStartCheck(uri.toString());
       this.streams.set(uri.toString(), replacement);
       return replacement;
     });
@@ -123,6 +124,7 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   /** A stream keeps its text, and has a notice while its connection is edited or removed. */
   connectionsChanged(): void {
     for (const [key, { isLoaded, isOutdated }] of [...this.streams]) {
+      if (isOutdated) this.stopStartCheck(key);
       if (!isLoaded && isOutdated) this.streams.delete(key);
       this.notifyChanged(vscode.Uri.parse(key, true));
     }
@@ -157,6 +159,11 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
         if (!isCancellation(error) && !(error instanceof HumanError)) this.logError(error);
       },
     );
+  }
+
+  private stopStartCheck(key: string): void {
+    const stream = this.streams.get(key);
+    if (stream instanceof FetchedStream) stream.stopStartCheck();
   }
 
   private create(address: StreamAddress): FetchedLog {

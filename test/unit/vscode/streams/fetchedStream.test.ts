@@ -127,6 +127,19 @@ describe('a stream that is open', () => {
       assert.equal(await fetched.checkStart(), true);
       assert.equal(fetched.text, text(events(21)));
     });
+
+    it('ignores the answer once that request alone was stopped, and can ask again', async () => {
+      const source = new MemorySource(events(20), 2000);
+      const fetched = open(source);
+      await fetched.load();
+      source.add(events(1, 20));
+      const checked = fetched.checkStart();
+      const added = fetched.loadNewer();
+      fetched.stopStartCheck();
+      await assert.rejects(checked, { name: 'AbortError' });
+      assert.deepEqual([await added, fetched.hasOlder], [1, true]);
+      assert.equal(await fetched.checkStart(), true);
+    });
   });
 
   it('does not look for its start after a full first page', async () => {
