@@ -51,6 +51,8 @@ interface Pass {
   /** How far before the read position it begins, in order to find late events. */
   readonly lookBack: LookBack | undefined;
   readonly range: MsRange;
+  /** How far it has read the time before its range again (Unix ms). An event that it read twice would count twice. */
+  rereadUntilMs: number;
 }
 
 /** One stream of a tail. Emits each event once, whether it arrives live or in a page. */
@@ -165,8 +167,10 @@ export class TailedStream {
     if (reachedMs === undefined) return;
     const excessEndMs = seen.findExcessEndMs();
     if (excessEndMs === undefined) return;
-    const range = { from: seen.horizonMs('hour'), to: Math.min(excessEndMs, pass.range.from) };
+    const from = Math.max(seen.horizonMs('hour'), pass.rereadUntilMs);
+    const range = { from, to: Math.min(excessEndMs, pass.range.from) };
     if (range.from < range.to) {
+      pass.rereadUntilMs = range.to;
       for await (const { events } of pagesOf('newer', range)) {
         const late = sortStoredEvents(seen.takeNew(events, this.clock.nowMs() + clockAheadMs));
         yield late.map((event) => this.toTailedEvent(event, this.readUntil));
@@ -194,7 +198,8 @@ export class TailedStream {
     seen.beginReading();
     this.isUnconfirmed = false;
     const range = { from, to: toMs };
-    return { state: 'unfinished', begunMs, lookBack, range, pageCount: 0, eventCount: 0 };
+    const progress = { pageCount: 0, eventCount: 0, rereadUntilMs: -Infinity };
+    return { state: 'unfinished', begunMs, lookBack, range, ...progress };
   }
 
   private chooseLookBack(nowMs: number, forced: LookBack | undefined): LookBack | undefined {

@@ -127,6 +127,22 @@ describe('a tail that looks back for late events', () => {
       });
     }
 
+    it('does not repeat a late event that is just older than all that it remembers', async () => {
+      const repeat = (count: number, name: string, timeOf: (at: number) => number) =>
+        Array.from({ length: count }, (_, at) => event(nowMs + timeOf(at), `${name} ${at}`));
+      const old = repeat(3000, 'old', (at) => -10 * minuteMs - at);
+      const burst = repeat(20_000, 'burst', () => -2 * minuteMs);
+      const stream = new MemorySource([...old, ...burst], 10_000);
+      source.streamsByName.set('hsm-a', stream);
+      const fresh = [event(nowMs - 5 * minuteMs, 'late'), ...repeat(50_000, 'new', (at) => at)];
+      void clock.sleep(55_000).then(() => stream.add(fresh));
+      const texts = textsOf(await runTail(2 * minuteMs));
+      assert.deepEqual(
+        texts.filter((text) => !text.startsWith('new')),
+        ['late'],
+      );
+    });
+
     it('reads a backlog only once', async () => {
       const events = Array.from({ length: 90_000 }, (_, at) => event(nowMs - 1 - at, `old ${at}`));
       const stream = new MemorySource(events, 3000);
