@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { TimeFormatter } from '../explorerModel/timeFormatter';
-import { type TableLine, toPlainText } from '../explorerModel/viewModel';
+import { type RichText, type TableLine, toPlainText } from '../explorerModel/viewModel';
 import type { EventHistory } from '../explorerModel/eventHistory';
 import type { HistoryLine } from '../explorerModel/historyLines';
 import { formatInteger } from '../../log/text/quantities';
@@ -38,28 +38,34 @@ export function renderStory(history: EventHistory, style: TextStyle): readonly s
     const indent = Math.min(23 + width, Math.max(2, (style.width ?? 0) - narrowestText));
     return `${style.wrap(text, head, indent)}\n`;
   });
+  const hasInferred =
+    names.some((name) => name.endsWith('*')) ||
+    about.flat().some(({ look }) => look === 'inferred');
+  const markLegend = hasInferred ? [l10n.t('* marks a user who is inferred from the login.')] : [];
   const legend = [
     style.isLocal ? l10n.t('Times are local.') : l10n.t('Times are UTC.'),
-    names.some((name) => name.endsWith('*'))
-      ? l10n.t('* marks a user who is inferred from the login.')
-      : [],
+    markLegend,
     about.length > 0 ? l10n.t('--all lists every event.') : [],
     lines.some(({ incident }) => incident)
       ? l10n.t('“cloudhsm-logs audit --incident ID” opens an incident.')
       : [],
   ];
   const head = about.map(
-    (richText) => `${style.wrap(style.styled('bold', toPlainText(richText)))}\n`,
+    (richText) => `${style.wrap(style.styled('bold', toMarkedText(richText)))}\n`,
   );
-  const foot = lines.length === 0 ? '' : `${style.wrap(legend.flat().join(' '))}\n`;
+  const notes = lines.length === 0 ? markLegend : legend.flat();
+  const foot = notes.length === 0 ? '' : `${style.wrap(notes.join(' '))}\n`;
   return [head.join(''), texts.join(''), foot].filter((text) => text !== '');
 }
 
 function senderOf(line: TableLine): string {
   if (line.kind !== 'event') return '';
-  return (
-    line.who.map(({ text, look }) => (look === 'inferred' ? `${text}*` : text)).join('') || '-'
-  );
+  return toMarkedText(line.who) || '-';
+}
+
+/** Plain text, with an asterisk after each inferred name. */
+function toMarkedText(richText: RichText): string {
+  return richText.map(({ text, look }) => (look === 'inferred' ? `${text}*` : text)).join('');
 }
 
 function sentenceOf(

@@ -1,5 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import { csvKeys, formatTablesCsv, formatTablesJson } from '../../cluster/report/recordTable';
+import {
+  csvKeys,
+  formatTablesCsv,
+  formatTablesJson,
+  type RecordTable,
+} from '../../cluster/report/recordTable';
 import { logSpanMessage } from '../../cluster/report/stateText';
 import { lazyListToArray } from '../../log/collections/lazyList';
 import { atOnce } from '../../log/collections/slices';
@@ -109,9 +114,8 @@ export const lifeCommand: CliCommand = {
       const isAll = args.values.all === true;
       const time = isAll || history.events.rows.length === 0 ? formatSecond : formatWithoutZone;
       if (isAll) {
-        parts.push(
-          ...renderRecordTables(tables().map(withLabelledHandles), io, isLocal, formatMoment),
-        );
+        const shown = tables().map(withLabelledHandles).map(markInferredDeleters);
+        parts.push(...renderRecordTables(shown, io, isLocal, formatMoment));
       } else {
         const format = storyClock(isLocal);
         const steps = buildEventHistory(set, subject, { rules: given.rules, format, period });
@@ -132,6 +136,16 @@ export const lifeCommand: CliCommand = {
     return problems.exitCode;
   },
 };
+
+/** The Confidence column of a lifetime covers only its creation. */
+function markInferredDeleters(table: RecordTable): RecordTable {
+  const rows = table.rows.map((row) =>
+    row.isDeleterInferred === true && typeof row.deletedBy === 'string'
+      ? { ...row, deletedBy: l10n.t('{0} (inferred)', row.deletedBy) }
+      : row,
+  );
+  return { ...table, rows };
+}
 
 function validateSubject({ values: { key, user } }: CommandArgs): string | undefined {
   const hasOne = (key === undefined) !== (user === undefined);

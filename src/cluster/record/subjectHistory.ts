@@ -79,6 +79,7 @@ export interface LifetimeSummary {
   readonly hasAppeared: boolean;
   readonly deleted: number | null;
   readonly deletedBy: string | null;
+  readonly isDeleterInferred: boolean;
   readonly deletedApprovedBy: readonly string[];
   /** The HSMs that are known to have it at the end of the log. */
   readonly on: readonly string[];
@@ -118,12 +119,14 @@ function summariseLifetime(
 ): Omit<LifetimeSummary, 'role' | 'kind' | 'origin'> {
   const { created, ended } = lifetime;
   const { sure, ...creation } = describeCreation(record, created, isFirst);
+  const deleter = ended && record.senderOf(ended.event);
   return {
     ...creation,
     madeApprovedBy: [],
     hasAppeared: lifetime.appeared !== undefined,
     deleted: ended?.timeUsecs ?? null,
-    deletedBy: ended === undefined ? null : (record.senderOf(ended.event).name ?? null),
+    deletedBy: deleter?.name ?? null,
+    isDeleterInferred: deleter?.sure === 'inferred',
     deletedApprovedBy: [],
     on: (findHoldingHsms(lifetime, record.hsms, record.lastUsecs) ?? []).map(({ name }) => name),
     sure,

@@ -11,6 +11,8 @@ import {
   type InventoryCell,
   buildInventoryCell,
 } from '../../../cluster/findings/activity/inventory/inventoryColumns';
+import { formatName } from '../../../cluster/phrases';
+import type { CommandSender } from '../../../cluster/record/senders';
 import { addTo } from '../../../log/collections/maps';
 import type { TimeFormatter } from '../timeFormatter';
 import type { RichTextPart, RichText } from '../viewModel';
@@ -84,6 +86,14 @@ export const dashCell: CellView = { content: [quietText('–')] };
 
 export function quietText(text: string): RichTextPart {
   return { text, look: 'quiet' };
+}
+
+/** Says when a user or key was deleted, and by whom. */
+export function formatDeletion(date: string, { name, sure }: CommandSender): string {
+  if (name === undefined) return l10n.t('Deleted on {0}.', date);
+  return sure === 'inferred'
+    ? l10n.t('Deleted on {0} by {1} (inferred).', date, formatName(name))
+    : l10n.t('Deleted on {0} by {1}.', date, formatName(name));
 }
 
 function cellOf(

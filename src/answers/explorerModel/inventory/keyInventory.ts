@@ -1,6 +1,5 @@
 /** The rows, columns and groups of the Keys view. */
 import * as l10n from '@vscode/l10n';
-import { formatName } from '../../../cluster/phrases';
 import { eachInSteps, visitInSteps } from '../../../cluster/series';
 import {
   type InventoryKey,
@@ -27,6 +26,7 @@ import {
   type InventoryItem,
   type SummaryMember,
   orLaterCell,
+  formatDeletion,
   quietText,
   toSearchText,
   unreadColumnWidth,
@@ -144,13 +144,9 @@ function* groupDeletedKeys({ facts, state: { at }, format }: InventoryFacts): St
     const { timeUsecs } = ended;
     const label = record.names.keyOf(key, timeUsecs)?.label;
     const handle = String(key.handle);
-    const by = record.senderOf(ended.event).name;
-    const users = [by ?? [], describeCreation(record, key.created).madeBy ?? []].flat();
+    const by = record.senderOf(ended.event);
+    const users = [by.name ?? [], describeCreation(record, key.created).madeBy ?? []].flat();
     const term = formatTerm('key', handle);
-    const sentence = (): string =>
-      by === undefined
-        ? l10n.t('Deleted on {0}.', format.date(timeUsecs))
-        : l10n.t('Deleted on {0} by {1}.', format.date(timeUsecs), formatName(by));
     members.push({
       term,
       text: toSearchText(label, handle, ...users),
@@ -161,7 +157,7 @@ function* groupDeletedKeys({ facts, state: { at }, format }: InventoryFacts): St
       time: timeUsecs,
       describe: () => [
         { text: record.names.text(key.handle, timeUsecs), search: term },
-        quietText(` ${sentence()}`),
+        quietText(` ${formatDeletion(format.date(timeUsecs), by)}`),
       ],
     });
   });

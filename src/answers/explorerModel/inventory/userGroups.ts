@@ -13,6 +13,7 @@ import {
   type SummaryGroup,
   type InventoryFacts,
   type SummaryMember,
+  formatDeletion,
   quietText,
   toSearchText,
 } from './inventory';
@@ -50,13 +51,11 @@ function groupDeletedUsers({ facts: { record }, state, format }: InventoryFacts)
     )
       return [];
     const role = roleOfUserType(type);
-    const by = record.senderOf(ended.event).name;
+    const by = record.senderOf(ended.event);
     const sentences = () => [
       role === null ? [] : `${printable(capitalised(termName(role)), 64)}.`,
       created === undefined ? [] : l10n.t('Created on {0}.', format.date(created.timeUsecs)),
-      by === undefined
-        ? l10n.t('Deleted on {0}.', format.date(ended.timeUsecs))
-        : l10n.t('Deleted on {0} by {1}.', format.date(ended.timeUsecs), formatName(by)),
+      formatDeletion(format.date(ended.timeUsecs), by),
     ];
     return member(name, () => ` ${sentences().flat().join(' ')}`);
   });

@@ -116,6 +116,18 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
     assert.deepEqual(await listShownDeleters(lines), ['bob*']);
   });
 
+  it('has a sender that is marked as inferred in the summaries of life', async () => {
+    assert.match(await run(script, 'life --key 7'), /deleted on .* by bob\*\./);
+    assert.match(await run(script, 'life --key 7 --all'), /bob \(inferred\)/);
+    assert.match(await run(script, 'life --key 7 --until 2000-01-01'), /by bob\*[^]*\* marks/);
+  });
+
+  it('has an unmarked sender if the first HSM prints it too', async () => {
+    const lines = ['0 b 2.1 LOGIN bob | User id : 4', `${unnamed} | User id : 4`];
+    assert.match(await run(lines, 'life --key 7'), /deleted on .* by bob\./);
+    assert.doesNotMatch(await run(lines, 'life --key 7 --all'), /\(inferred\)/);
+  });
+
   it('has its sender if it comes first only because the clock of its HSM is slow', async () => {
     const logins = [10, 20, 30, 40, 50].flatMap((second) => [
       `${second + 0.5} a ${second}.1 LOGIN eve`,

@@ -282,6 +282,17 @@ describe('the Users and Keys views', () => {
     assert.deepEqual([toPlainText(key!.on!.content), key!.on!.tone], ['At least 1', undefined]);
   });
 
+  it('mark a deleter as inferred if only the copy on another HSM prints the name', () => {
+    const logs = scriptedLogs(
+      '0 a 1.1 LOGIN bob | User id : 4',
+      '0 b 2.1 -',
+      '100 b 2.1 DESTROY_OBJECT 7',
+      '101 a 1.1 DESTROY_OBJECT 7 | User id : 4',
+    );
+    const [deleted] = shownInventory(explorerWithListings(logs), 'keys').shown.groups;
+    assert.match(toPlainText(deleted!.items[0]!), / by bob \(inferred\)\.$/);
+  });
+
   it('show an inferred lockout after five wrong passwords', () => {
     const wrong = [1, 2, 3, 4, 5].map((one) => `${one * 10} a 2.1 LOGIN bob !163`);
     const model = explorerWithListings(scriptedLogs('0 a 1.1 LOGIN bob', ...wrong));
