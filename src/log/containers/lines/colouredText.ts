@@ -5,8 +5,9 @@ import { ContainerHead } from '../containerHead';
 import { findLabelInLine } from './repeatedPrefix';
 import { Stripper, unwrapWithStripper, type Remove } from './stripper';
 
-/** Text between a colour code and its reset. */
-const coloured = /\u001b\[[\d;]{1,16}m[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // oxlint-disable-line no-control-regex -- ESC is intended
+/** Text between a colour code and its reset. The lookahead tries only a line's first code, which avoids quadratic time. */
+const colouredSpan =
+  /(?<![^\n])(?=([^\n]*?\u001b\[[\d;]{1,16}m))\1[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // oxlint-disable-line no-control-regex -- ESC is intended
 
 /** A match highlighted by `grep --color`. */
 const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // oxlint-disable-line no-control-regex -- ESC is intended
@@ -54,7 +55,7 @@ function container(
   return {
     name: 'coloured',
     isText: false,
-    recognises: ({ text }) => coloured.test(text) && recognises(text),
+    recognises: ({ text }) => hasColouredSpan(text) && recognises(text),
     unwrap: unwrapWithStripper(Reader),
   };
 }
@@ -69,6 +70,10 @@ export const colouredTexts: readonly Container[] = [
   container(areAllColoured, ReportingStripper),
 ];
 
+function hasColouredSpan(text: string): boolean {
+  return text.includes('\u001b') && colouredSpan.test(text);
+}
+
 function isColouredJson(text: string): boolean {
   return new ContainerHead(text.replace(terminalCodes, '')).isJson;
 }
@@ -80,14 +85,14 @@ function hasColouredLines(text: string): boolean {
 /** Whether a line has colour codes outside free-text values. */
 function isColouredLine(line: string): boolean {
   const own = line.slice(contentStart(line, 0, line.length));
-  if (!coloured.test(own)) return false;
+  if (!hasColouredSpan(own)) return false;
   if (!readFieldLine(own, 0, own.length, newFieldLine())) {
     return findLabelInLine(own.replace(terminalCodes, '')) !== undefined;
   }
   let isOfTool = false;
   visitLines(own, 0, own.length, (field) => {
     if (field?.label === undefined || field.label.form === 'text') return;
-    isOfTool ||= coloured.test(own.slice(field.valueStart, field.valueEnd));
+    isOfTool ||= hasColouredSpan(own.slice(field.valueStart, field.valueEnd));
   });
   return isOfTool;
 }

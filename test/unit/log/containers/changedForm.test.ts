@@ -103,6 +103,13 @@ describe('a text that can be read in place', () => {
     });
   }
 
+  it('is recognised at once, although a value has thousands of colour codes', () => {
+    const value = '\u001b[1m'.repeat(15_000);
+    const start = process.cpuUsage();
+    assert.equal(detectChangedForm(`${loginOf('bob')}\nNote : ${value}\n`), undefined);
+    assert.ok(process.cpuUsage(start).user < 500_000);
+  });
+
   it('may have colour codes in the name of a cut event, of a target, and in other free text', () => {
     const code = grepMatch('mallory');
     for (const event of [
