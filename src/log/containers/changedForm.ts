@@ -1,8 +1,9 @@
+import { findLine, isEventStart, lineEnd } from '../syntax/fieldLine';
 import { isOtherText } from '../syntax/filler';
 import { withoutFreeText } from '../syntax/freeText';
 import { splitSegments } from '../syntax/segments';
 import { withSpaces } from '../text/blanks';
-import { detectWrappingContainer, headLength } from './containers';
+import { detectContainer, detectWrappingContainer, headLength } from './containers';
 import { detectLineChange } from './lines/lineChange';
 import { withLineFeeds } from './text/bareReturns';
 
@@ -29,8 +30,8 @@ export function detectChangedForm(text: string): ChangedForm | undefined {
   const name = detectWrappingContainer(head)?.name;
   if (name === undefined) return undefined;
   if (name === 'coloured') return 'coloured';
-  if (name === 'aws-cli-text') return 'columns';
-  if (name === 'escaped-lines') return 'escaped';
+  if (name === 'aws-cli-text') return isRawAfterFirstEvent(head) ? undefined : 'columns';
+  if (name === 'escaped-lines') return isRawAfterFirstEvent(head) ? undefined : 'escaped';
   if (name === 'changed-lines') return detectLineForm(head);
   // Certificate events are JSON themselves, and the index knows some custom prefixes.
   if (beginsWithEvent(head)) return undefined;
@@ -48,6 +49,14 @@ function detectLineForm(head: string): ChangedForm | undefined {
   if (change.isWrapped || change.width !== undefined) return 'wrapped';
   // The index keeps the excerpts of `grep` apart only at its separator.
   return /^--\r?$/m.test(head) ? undefined : 'joined';
+}
+
+/** The first event decides about some containers, and one damaged event must not hide all others. */
+function isRawAfterFirstEvent(head: string): boolean {
+  const first = findLine(head, isEventStart);
+  if (first === undefined || head.slice(0, first).trim() !== '') return false;
+  const second = findLine(head, isEventStart, lineEnd(head, first) + 1);
+  return second !== undefined && detectContainer(head.slice(second))?.name === 'raw';
 }
 
 function beginsWithEvent(head: string): boolean {

@@ -4,9 +4,12 @@ import { fieldLabels, labelPattern } from './labels';
 /** Several times the longest user name, and less than the distance to the next event's. */
 const maxNameLength = 128;
 
-/** A name and its label. It may hold line ends and labels, so it ends only at the last type that can be its own. */
+/**
+ * A name and its label. It may hold line ends and labels, so it ends only at the last type that can be its
+ * own, or where the text is cut off.
+ */
 const userName = new RegExp(
-  String.raw`((?:Target )?User) Name[ \t]*:(?:[^]{0,${maxNameLength}}(?=(?<!Target )\1 Type[ \t]*:)|[^\r\n]*)`,
+  String.raw`((?:Target )?User) Name[ \t]*:(?:[^]{0,${maxNameLength}}(?=(?<!Target )\1 Type[ \t]*:)|[^]{0,${maxNameLength}}$|[^\r\n]*)`,
   'g',
 );
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { type ChangedForm, detectChangedForm } from '../../../../src/log/containers/changedForm';
+import { headLength } from '../../../../src/log/containers/containers';
 import { isRawLogText } from '../../../../src/answers/input/textKind';
 import { auditLog, loginOf } from '../../../extension/auditTexts';
 import { colourings, grepMatch, lineChanges } from '../../../fixtures/containers/changedForms';
@@ -108,6 +109,20 @@ describe('a text that can be read in place', () => {
     const start = process.cpuUsage();
     assert.equal(detectChangedForm(`${loginOf('bob')}\nNote : ${value}\n`), undefined);
     assert.ok(process.cpuUsage(start).user < 500_000);
+  });
+
+  it('may have a user name where the examined part ends', () => {
+    const text = auditLog(log, loginOf(`\nOpcode : ${grepMatch('x')}`));
+    const padding = '\n'.repeat(headLength - text.lastIndexOf('User Type'));
+    assert.equal(detectChangedForm(padding + text), undefined);
+  });
+
+  it('may begin with one event that looks like a row or is escaped', () => {
+    for (const event of [
+      `${loginOf('bob')}\nMechanism : x\t1772441836082`,
+      loginOf('bob').replaceAll('\n', '\\n'),
+    ])
+      assert.equal(detectChangedForm(auditLog(event, log)), undefined, event);
   });
 
   it('may have colour codes in the name of a cut event, of a target, and in other free text', () => {
