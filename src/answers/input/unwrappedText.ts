@@ -1,6 +1,7 @@
 import type { LogPart } from '../../log/table/logPart';
 import type { UnwrapOptions } from '../../log/containers/unwrapper';
 import { createUnwrapper, detectWrappingContainer } from '../../log/containers/containers';
+import { colouredByTool, findToolColours } from '../../log/containers/lines/colouredText';
 import { readingNotes } from '../../log/containers/notes/readingNotes';
 import { ReadResult } from '../../log/containers/notes/readResult';
 import { indexUnwrapped } from '../../log/containers/unwrappedPart';
@@ -22,7 +23,9 @@ export function unwrapDocument(
   options: Pick<UnwrapOptions, 'yaml'> = {},
   names: FileNames = {},
 ): UnwrappedText | undefined {
-  const container = detectWrappingContainer(text);
+  const container =
+    detectWrappingContainer(text) ??
+    (findToolColours(text) === undefined ? undefined : colouredByTool);
   if (container === undefined) return undefined;
   const reading = new ReadResult();
   const meter = createFileMeter(text.length);

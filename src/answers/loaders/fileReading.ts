@@ -12,6 +12,7 @@ import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { readClientLog } from '../../sources/files/clientFile';
 import { ReopenedBytes } from '../../sources/files/fileBytes';
 import { FileText } from '../../sources/files/fileText';
+import { UncolouredBytes } from '../../sources/files/lateColours';
 import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import { findUnparsedParts } from '../decoded/unparsedParts';
@@ -87,9 +88,11 @@ export class FileReading {
 
   /** Lets the text of client logs and large audit logs, which stays on the disk, outlive their deletion until the last `hold` ends. */
   keepFiles(): void {
-    const files = this.logs.flatMap(({ log: { content } }) =>
-      content instanceof FileText && content.bytes instanceof ReopenedBytes ? content.bytes : [],
-    );
+    const files = this.logs.flatMap(({ log: { content } }) => {
+      const bytes = content instanceof FileText ? content.bytes : undefined;
+      const file = bytes instanceof UncolouredBytes ? bytes.file : bytes;
+      return file instanceof ReopenedBytes ? file : [];
+    });
     this.fileReleases = [...files, ...this.clientBytes]
       .slice(0, maxKeptFiles)
       .map((file) => file.keep());

@@ -29,3 +29,14 @@ export function withoutFreeText(head: string): string {
   if (!rest.includes('\u001b')) return rest;
   return rest.replace(textField, (field) => field.replace(terminalCodes, ''));
 }
+
+/** How much text on each side of an offset `isInUserName` reads. */
+export const nameContextLength = 2 * maxNameLength;
+
+export function isInUserName(text: string, offset: number): boolean {
+  const start = Math.max(0, offset - nameContextLength);
+  const around = text.slice(start, offset + nameContextLength);
+  return [...around.matchAll(userName)].some(
+    ({ 0: name, index }) => start + index <= offset && offset < start + index + name.length,
+  );
+}

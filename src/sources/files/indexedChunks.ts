@@ -5,6 +5,7 @@ import { AuditLog } from '../../log/table/auditLog';
 import { indexBytes, type LogSeries } from '../../log/table/indexLog';
 import { createRawPart, type LogPart } from '../../log/table/logPart';
 import { FileText } from './fileText';
+import { withoutToolColours } from './lateColours';
 
 /** Approximate bytes per part. */
 const partSize = 1 << 20;
@@ -28,7 +29,7 @@ export async function* indexChunks(
   let line = 0;
   let record = 0;
   const part = (content: Uint8Array): LogPart => {
-    const bytes = new MemoryBytes(content);
+    const bytes = new MemoryBytes(withoutToolColours(content));
     const size = content.length;
     const table = indexBytes(bytes, size, { series });
     const text = new FileText(bytes, size);

@@ -1,15 +1,17 @@
 import { availableParallelism } from 'node:os';
+import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { headLength } from '../../log/containers/containers';
 import { MemoryBytes } from '../../log/scan/logBytes';
 import { TablePiece } from '../../log/scan/tablePiece';
 import { AuditLog } from '../../log/table/auditLog';
 import { EventTable } from '../../log/table/eventTable';
-import { indexBytes, type LogSeries } from '../../log/table/indexLog';
+import { indexBytes, indexSteps, type LogSeries } from '../../log/table/indexLog';
 import { createRawPart, type LogPart } from '../../log/table/logPart';
 import { BytesFrom, openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
 import { FileIndexer } from './fileIndexer';
 import { FileText } from './fileText';
 import { isGzip } from './gunzip';
+import { UncolouredBytes, withoutToolColours } from './lateColours';
 import { createAuditJob, type IndexedPart } from './partIndex';
 import { isRawLogFile } from './rawLog';
 import { detectEncoding } from './textEncoding';
@@ -76,20 +78,27 @@ export class RawFile {
     }
   }
 
-  /** Yields each part as a log with its own offsets and lines, in bounded memory. */
+  /** Yields each part as a log with its own offsets and lines, in bounded memory, without a tool's colours. */
   async *parts(): AsyncGenerator<LogPart, void, undefined> {
     try {
       const small = this.inMemory();
       if (small !== undefined) {
-        yield small;
+        const content = this.bytes.head(this.bytes.size);
+        const plain = withoutToolColours(content);
+        yield plain === content ? small : this.indexInMemory(plain);
         return;
       }
       const text = new FileText(this.bytes, this.bytes.size);
-      for await (const { part, pieces, line } of this.indexedParts(partsAhead)) {
+      const uncoloured = new UncolouredBytes(this.bytes);
+      for await (const { part, pieces, line, hasEscape } of this.indexedParts(partsAhead)) {
         const [from, size] = [part.from, part.to - part.from];
-        const bytes = new FileText(new BytesFrom(this.bytes, from), size);
+        const isColoured = hasEscape && uncoloured.uncolour(from, part.to);
+        if (isColoured) text.readFrom(uncoloured);
+        const source = new BytesFrom(text.bytes, from);
+        const bytes = new FileText(source, size);
         const log = new AuditLog(bytes, new EventTable());
-        for (const piece of pieces) log.table.add(TablePiece.moved(piece, -from, 0));
+        if (isColoured) await inSlices(indexSteps(source, size, { table: log.table }), hostSlicing);
+        else for (const piece of pieces) log.table.add(TablePiece.moved(piece, -from, 0));
         yield createRawPart(log, bytes, size, { offset: from, line }, text);
       }
     } finally {
@@ -119,14 +128,20 @@ export class RawFile {
   private inMemory(): LogPart | undefined {
     if (this.indexed !== undefined) return this.indexed;
     const { size } = this.bytes;
-    const { partSize, series } = this.options;
-    if (size > maxInMemory || partSize !== undefined) return undefined;
-    const { mark } = detectEncoding(this.bytes.head(headLength));
-    const content = new MemoryBytes(this.bytes.head(size));
+    if (size > maxInMemory || this.options.partSize !== undefined) return undefined;
+    const content = this.bytes.head(size);
     this.bytes.close();
-    const text = new FileText(content, size);
-    const log = new AuditLog(text, indexBytes(content, size, { offset: mark, series }));
-    return (this.indexed = createRawPart(log, text, size - mark, { offset: 0, line: 0 }, text));
+    return (this.indexed = this.indexInMemory(content));
+  }
+
+  private indexInMemory(content: Uint8Array): LogPart {
+    const size = content.length;
+    const { series } = this.options;
+    const { mark } = detectEncoding(content.subarray(0, headLength));
+    const bytes = new MemoryBytes(content);
+    const text = new FileText(bytes, size);
+    const log = new AuditLog(text, indexBytes(bytes, size, { offset: mark, series }));
+    return createRawPart(log, text, size - mark, { offset: 0, line: 0 }, text);
   }
 }
 

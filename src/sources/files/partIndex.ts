@@ -5,12 +5,14 @@ import { Vocabulary, type VocabularyDelta } from '../../log/scan/vocabulary';
 import type { Steps } from '../../log/collections/slices';
 import { LogSeries } from '../../log/table/indexLog';
 import type { FilePart } from './fileParts';
+import { hasEscapeByte } from './lateColours';
 import type { PartJob } from './partJob';
 
 /** What a worker sends for each part that it has indexed. */
 interface PartMessage {
   readonly part: FilePart;
   readonly lines: number;
+  readonly hasEscape: boolean;
   readonly pieces: readonly PieceMessage[];
 }
 
@@ -26,6 +28,8 @@ export interface IndexedPart {
   readonly pieces: readonly PieceParts[];
   /** The number of newlines in the part. */
   readonly lines: number;
+  /** Whether it may have colour codes. */
+  readonly hasEscape: boolean;
 }
 
 /** Indexes the parts of an audit log. */
@@ -42,8 +46,8 @@ export function createAuditJob(): PartJob<IndexedPart, PartMessage> {
     setup: {},
     partStart: findSplitPoint,
     index: (log, part) => indexPart(log, part, series),
-    send: ({ part, pieces, lines }) => ({
-      message: { part, lines, pieces: pieces.map(pack) },
+    send: ({ pieces, ...others }) => ({
+      message: { ...others, pieces: pieces.map(pack) },
       buffers: pieces.map(({ buffer }) => buffer),
     }),
     receiver() {
@@ -53,7 +57,7 @@ export function createAuditJob(): PartJob<IndexedPart, PartMessage> {
         vocabulary.add(news);
         return { form, buffer, vocabulary };
       };
-      return ({ part, lines, pieces }) => ({ part, lines, pieces: pieces.map(unpack) });
+      return ({ pieces, ...others }) => ({ ...others, pieces: pieces.map(unpack) });
     },
   };
 }
@@ -61,6 +65,20 @@ export function createAuditJob(): PartJob<IndexedPart, PartMessage> {
 /** Indexes a part in steps. */
 function* indexPart(log: LogBytes, part: FilePart, series: LogSeries): Steps<IndexedPart> {
   const pieces: TablePiece[] = [];
-  const lines = yield* series.index(log, part.from, part.to, 0, (piece) => pieces.push(piece));
-  return { part, pieces, lines };
+  let hasEscape = false;
+  // Searching what the indexer reads saves a second pass over the file.
+  const searched: LogBytes = {
+    fill(target, offset) {
+      const length = log.fill(target, offset);
+      hasEscape ||= hasEscapeByte(target);
+      return length;
+    },
+    text(start, end) {
+      const decoded = log.text(start, end);
+      hasEscape ||= decoded.text.includes('\u001b');
+      return decoded;
+    },
+  };
+  const lines = yield* series.index(searched, part.from, part.to, 0, (piece) => pieces.push(piece));
+  return { part, pieces, lines, hasEscape };
 }

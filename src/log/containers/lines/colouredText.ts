@@ -1,4 +1,11 @@
-import { contentStart, newFieldLine, readFieldLine, visitLines } from '../../syntax/fieldLine';
+import {
+  contentStart,
+  lineEnd,
+  newFieldLine,
+  readFieldLine,
+  visitLines,
+} from '../../syntax/fieldLine';
+import { isInUserName } from '../../syntax/freeText';
 import { terminalCodes } from '../../text/printable';
 import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';
@@ -60,15 +67,40 @@ function container(
   };
 }
 
+/** Removes every code, and reports none. */
+export const colouredByTool = container(
+  (text) => isColouredJson(text) || hasColouredLines(text),
+  ColourStripper,
+);
+
 /**
  * Logs in any form coloured by a tool such as `grep --color` or `jq -C`. Known prefixes handle
  * their own colours. Codes in a user name may have been typed, so they are removed only if that
  * name never appears without them, and each removal is reported.
  */
 export const colouredTexts: readonly Container[] = [
-  container((text) => isColouredJson(text) || hasColouredLines(text), ColourStripper),
+  colouredByTool,
   container(areAllColoured, ReportingStripper),
 ];
+
+/** A line of a certificate event. JSON escapes the codes in its own values. */
+const jsonLine = /^\s*[{"]/;
+
+/**
+ * Finds the first line with colour codes outside free-text values, however far down it is.
+ * @returns the start of the line; undefined if there is no such code in [from, to)
+ */
+export function findToolColours(text: string, from = 0, to = text.length): number | undefined {
+  for (let at = text.indexOf('\u001b', from); at >= 0 && at < to;) {
+    const start = text.lastIndexOf('\n', at) + 1;
+    const end = lineEnd(text, at);
+    const line = text.slice(start, end);
+    const isColoured = isColouredLine(line) || (jsonLine.test(line) && hasColouredSpan(line));
+    if (isColoured && !isInUserName(text, at)) return start;
+    at = text.indexOf('\u001b', end);
+  }
+  return undefined;
+}
 
 function hasColouredSpan(text: string): boolean {
   return text.includes('\u001b') && colouredSpan.test(text);

@@ -1,0 +1,59 @@
+import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
+import { unwrapDocument } from '../../../../src/answers/input/unwrappedText';
+import { auditLog, loginOf, someTimeUsecs } from '../../../extension/auditTexts';
+import { grepMatch } from '../../../fixtures/containers/changedForms';
+import { runCommand } from '../../cli/fakeIo';
+
+const login = (name: string, sequence: number): string =>
+  loginOf(name, { sequence, usecs: someTimeUsecs + BigInt(sequence) });
+const loginsOf = (length: number): readonly string[] =>
+  Array.from({ length }, (_, sequence) => login('alice', sequence));
+
+/** Colours a word in two events near the end. */
+function colourLate(events: readonly string[], word: string): string {
+  const isLate = (row: number): boolean => row === events.length - 1 || row === events.length - 3;
+  return auditLog(
+    ...events.map((event, row) => (isLate(row) ? event.replace(word, grepMatch('$&')) : event)),
+  );
+}
+
+describe('a raw log whose first colour code follows its head', () => {
+  const small = loginsOf(300);
+  const large = loginsOf(4000);
+  const ways = [
+    ['a small file', small, 'a.log', (text: string) => text],
+    ['a large file', large, 'a.log', (text: string) => text],
+    ['a file with CRLF', small, 'a.log', (text: string) => text.replaceAll('\n', '\r\n')],
+    ['a compressed file', small, 'a.log.gz', (text: string) => gzipSync(text)],
+    ['a pipe', small, '-', (text: string) => text],
+  ] as const;
+  for (const [way, events, file, encode] of ways) {
+    it(`is decoded and checked like the plain log from ${way}`, async () => {
+      for (const args of [['decode', '--format', 'ndjson'], ['check']]) {
+        const run = async (text: string) => {
+          const outcome = await runCommand([...args, file], { [file]: encode(text) });
+          // The codes move the events after them.
+          return { ...outcome, stdout: outcome.stdout.replace(/"offset":\d+/g, '').slice(-5000) };
+        };
+        const expected = await run(auditLog(...events));
+        assert.equal(expected.code, 0, expected.stderr);
+        for (const word of ['Time', 'CN_LOGIN', '0x7014006', 'CN_CRYPTO_USER'])
+          assert.deepEqual(await run(colourLate(events, word)), expected, word);
+      }
+    });
+  }
+
+  it('keeps the codes in a user name', async () => {
+    const text = auditLog(...small, login(`\nOpcode : ${grepMatch('mallory')}`, small.length));
+    for (const file of ['a.log', '-']) {
+      const { stdout } = await runCommand(['decode', '--format', 'ndjson', file], { [file]: text });
+      assert.match(stdout, /\[Kmallory/);
+    }
+  });
+
+  it('is decoded from the text of an editor', () => {
+    const { log } = unwrapDocument(colourLate(small, 'CN_LOGIN'))!;
+    assert.equal(log.eventText(small.length - 1), small.at(-1));
+  });
+});
