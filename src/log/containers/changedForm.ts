@@ -1,9 +1,12 @@
+import { getOrAdd } from '../collections/maps';
 import { findLine, isEventStart, lineEnd } from '../syntax/fieldLine';
 import { isOtherText } from '../syntax/filler';
-import { withoutFreeText } from '../syntax/freeText';
+import { nameContextLength, withoutFreeText } from '../syntax/freeText';
 import { splitSegments } from '../syntax/segments';
+import type { AuditLog } from '../table/auditLog';
 import { withSpaces } from '../text/blanks';
 import { detectContainer, detectWrappingContainer, headLength } from './containers';
+import { findToolColours } from './lines/colouredText';
 import { detectLineChange } from './lines/lineChange';
 import { withLineFeeds } from './text/bareReturns';
 
@@ -36,6 +39,45 @@ export function detectChangedForm(text: string): ChangedForm | undefined {
   // Certificate events are JSON themselves, and the index knows some custom prefixes.
   if (beginsWithEvent(head)) return undefined;
   return name === 'named-events' ? 'prefixed' : 'records';
+}
+
+/** Like `detectChangedForm`, and also finds colours that begin further down. */
+export function detectChangedLog(log: AuditLog): ChangedForm | undefined {
+  const form = detectChangedForm(log.content.slice(0, headLength));
+  return form ?? (hasColouredEvent(log) ? 'coloured' : undefined);
+}
+
+/** Limits the time that a log with ever new shapes takes. */
+const maxExamined = 1024;
+
+/** A coloured `Time` label starts no event, so its line stands before the row. */
+const timeLineLength = 128;
+
+/**
+ * A large document's text is loaded on demand, so only the first event of each shape and start of the HSM is read,
+ * and the first without a time. Colour codes change one of these.
+ */
+function hasColouredEvent({ content, table }: AuditLog): boolean {
+  const seen = new Map<unknown, Set<number>>();
+  let first = 0;
+  let examined = 0;
+  for (const { piece, rows } of table.parts()) {
+    const kinds = getOrAdd(seen, piece.vocabulary, () => new Set<number>());
+    const { shapes, reboots, times } = piece;
+    for (let at = 0; at < rows; at++) {
+      const kind = Number.isNaN(times[at]) ? -1 : (reboots[at] ?? 0) * 2 ** 20 + (shapes[at] ?? 0);
+      if (kinds.has(kind)) continue;
+      kinds.add(kind);
+      if (++examined > maxExamined) return false;
+      const start = Math.max(0, table.start(first + at) - timeLineLength);
+      const end = table.end(first + at);
+      const from = Math.max(0, start - nameContextLength);
+      const text = content.slice(from, end + nameContextLength);
+      if (findToolColours(text, start - from, end - from) !== undefined) return true;
+    }
+    first += rows;
+  }
+  return false;
 }
 
 function detectLineForm(head: string): ChangedForm | undefined {

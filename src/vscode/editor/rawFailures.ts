@@ -17,7 +17,7 @@ export class FailureLens implements vscode.CodeLensProvider {
 
   async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
     const log = await this.documents.read(document);
-    if (log === undefined || log.length === 0 || !isReadInPlace(document)) return [];
+    if (log === undefined || log.length === 0 || !isReadInPlace(log)) return [];
     const command = buildCountCommand(log.table);
     const lines = this.isStream(document.uri) ? [0, document.lineCount - 1] : [0];
     return lines.map((line) => new vscode.CodeLens(new vscode.Range(line, 0, line, 0), command));
@@ -72,7 +72,7 @@ export function markRawFailures(
     const log = isAudit(document) ? await documents.read(document) : undefined;
     if (log !== undefined) marked.add(editor);
     else if (!marked.delete(editor)) return;
-    const isRaw = log !== undefined && isAudit(document) && isReadInPlace(document);
+    const isRaw = log !== undefined && isAudit(document) && isReadInPlace(log);
     editor.setDecorations(decoration, isRaw ? findMarks(log.table, document.lineCount) : []);
   };
   const markAll = (): void => {

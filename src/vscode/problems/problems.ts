@@ -6,7 +6,7 @@ import {
   summariseStrayText,
   type StrayTextSummary,
 } from '../../log/table/strayRanges';
-import { type ChangedForm, detectChangedForm } from '../../log/containers/changedForm';
+import { type ChangedForm, detectChangedLog } from '../../log/containers/changedForm';
 import { headLength } from '../../log/containers/containers';
 import { checkLogInSteps } from '../../cluster/check/checkLog';
 import { checkByCode, type Severity } from '../../cluster/check/checks';
@@ -159,7 +159,7 @@ export class CheckProblems implements vscode.Disposable {
         this.forget(uri);
         return;
       }
-      const form = detectChangedForm(log.content.slice(0, headLength));
+      const form = detectChangedLog(log);
       const problems = await inSlices(this.problemSteps(uri, log, form), hostSlicing, signal);
       this.collection.set(uri, problems);
       this.checked.fire(form === undefined ? { uri, log } : { uri });

@@ -36,6 +36,14 @@ describe('a log that a tool has changed', () => {
 
   for (const [tool, text, reason] of [
     ['grep', log.replaceAll('RET_USER', grepMatch('$&')), 'it has the colour codes of a terminal'],
+    [
+      'grep far down',
+      auditLog(
+        ...loginsOf(...Array<string>(300).fill('alice')),
+        log.replace('CN_LOGIN', grepMatch('$&')),
+      ),
+      'it has the colour codes of a terminal',
+    ],
     ['fold', log.replace(/ (?=usecs:|RET_)/g, ' \n'), 'its long lines are wrapped'],
     ['tac', log.split('\n').toReversed().join('\n'), 'its lines are in reverse order'],
     ['cat', log.replaceAll('\n', '^M\n'), 'its lines have a mark at the end'],

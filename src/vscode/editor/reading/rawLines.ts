@@ -1,9 +1,14 @@
 import type * as vscode from 'vscode';
-import { type ChangedForm, detectChangedForm } from '../../../log/containers/changedForm';
+import {
+  type ChangedForm,
+  detectChangedForm,
+  detectChangedLog,
+} from '../../../log/containers/changedForm';
 import { headLength } from '../../../log/containers/containers';
 import { findLabelInLine } from '../../../log/containers/lines/repeatedPrefix';
 import { escapedEvent } from '../../../log/containers/records/escapedEvents';
 import { knownLabel } from '../../../log/syntax/fieldLine';
+import type { AuditLog } from '../../../log/table/auditLog';
 import { rangeBetween } from '../../platform/openTexts';
 
 const escapedTime = new RegExp(`^${escapedEvent}`);
@@ -28,14 +33,19 @@ export function isRawAt(document: vscode.TextDocument, position: vscode.Position
   return knownLabel(text, 0) !== undefined || /^[a-z\s]+$/i.test(text.slice(0, at));
 }
 
+const readInPlace = new WeakMap<AuditLog, boolean>();
+
 /** Whether the index has a document's events as the HSM wrote them, so that they can be listed and counted. */
-export function isReadInPlace(document: vscode.TextDocument): boolean {
-  return changedFormOf(document) === undefined;
+export function isReadInPlace(log: AuditLog): boolean {
+  const isInPlace = readInPlace.get(log) ?? detectChangedLog(log) === undefined;
+  readInPlace.set(log, isInPlace);
+  return isInPlace;
 }
 
 /** Whether even a single event cannot be read in place. The AWS CLI only adds columns before and after it. */
 export function hasChangedLines(document: vscode.TextDocument): boolean {
-  return !isReadInPlace(document) && changedFormOf(document) !== 'columns';
+  const form = changedFormOf(document);
+  return form !== undefined && form !== 'columns';
 }
 
 function changedFormOf(document: vscode.TextDocument): ChangedForm | undefined {

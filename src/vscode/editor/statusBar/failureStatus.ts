@@ -67,8 +67,9 @@ export class FailureStatus implements vscode.Disposable {
 
   private async count(): Promise<void> {
     const document = vscode.window.activeTextEditor?.document;
-    const isRaw = document !== undefined && isAudit(document) && isReadInPlace(document);
-    const log = isRaw ? await this.documents.read(document) : undefined;
+    const isRaw = document !== undefined && isAudit(document);
+    const read = isRaw ? await this.documents.read(document) : undefined;
+    const log = read !== undefined && isReadInPlace(read) ? read : undefined;
     if (document !== vscode.window.activeTextEditor?.document) return;
     this.failures = document &&
       log && { document, log, rows: findRows(log.table, OutcomeCode.failure) };

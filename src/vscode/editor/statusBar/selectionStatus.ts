@@ -62,8 +62,9 @@ export class SelectionStatus implements vscode.Disposable {
   private async tallyOf(editor: vscode.TextEditor): Promise<EventTally | undefined> {
     const { document } = editor;
     if (document.languageId === auditLanguage) {
-      const log = isReadInPlace(document) ? await this.documents.read(document) : undefined;
-      return log && tallyEvents([{ log }], selectedRows(log, editor));
+      const log = await this.documents.read(document);
+      if (log === undefined || !isReadInPlace(log)) return undefined;
+      return tallyEvents([{ log }], selectedRows(log, editor));
     }
     const view = this.viewOf(document.uri);
     return view && tallyEvents(view.logs, selectedLines(view, editor));

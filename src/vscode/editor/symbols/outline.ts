@@ -49,7 +49,7 @@ export class Outline implements vscode.DocumentSymbolProvider {
 
   async provideDocumentSymbols(document: vscode.TextDocument): Promise<vscode.DocumentSymbol[]> {
     const log = await this.documents.read(document);
-    if (log === undefined || !isReadInPlace(document)) return [];
+    if (log === undefined || !isReadInPlace(log)) return [];
     const names = new EventNames(log, this.labels?.namesOf(document.uri, log)?.labelAt);
     return inSlices(this.symbolSteps(log, names), backgroundSlicing);
   }

@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
-import { type ChangedForm, detectChangedForm } from '../../../../src/log/containers/changedForm';
+import {
+  type ChangedForm,
+  detectChangedForm,
+  detectChangedLog,
+} from '../../../../src/log/containers/changedForm';
 import { headLength } from '../../../../src/log/containers/containers';
+import { AuditLog } from '../../../../src/log/table/auditLog';
 import { isRawLogText } from '../../../../src/answers/input/textKind';
 import { auditLog, loginOf } from '../../../extension/auditTexts';
 import { colourings, grepMatch, lineChanges } from '../../../fixtures/containers/changedForms';
@@ -39,6 +44,16 @@ describe('the form of a text that a tool has changed', () => {
       assert.equal(detectChangedForm(colour(log)), 'coloured', title);
       assert.equal(detectChangedForm(log.repeat(3) + colour(log)), 'coloured', title);
     }
+  });
+
+  it('is coloured if the first code follows the head, unless that is in a user name', () => {
+    const logins = Array.from({ length: 300 }, (_, sequence) => loginOf('alice', { sequence }));
+    const detect = (event: string) =>
+      detectChangedLog(AuditLog.of(auditLog(...logins, event, log)));
+    for (const word of ['Time', '03/12', 'Opcode', 'CN_LOGIN', '0x107', '0x7014006', 'SUCCESS'])
+      assert.equal(detect(loginOf('bob').replace(word, grepMatch('$&'))), 'coloured', word);
+    for (const before of ['', '\nOpcode : ', '\nTime: 03/12/26\nOpcode : '])
+      assert.equal(detect(loginOf(before + grepMatch('x'))), undefined, before);
   });
 
   it('tells columns and escaped line ends from records', () => {
