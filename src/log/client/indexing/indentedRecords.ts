@@ -9,9 +9,12 @@ import { maxRecordBytes, type MultilineRecords } from './multilineRecords';
 import { RowLink } from './recordRows';
 import type { ClientFileForm } from './rowTexts';
 
+const furtherString = /(?<=",\r?\n)[ \t]*"[^"\\\n]*(?:\\.[^"\\\n]*)*",?\r?\n/y;
+
 /** The records of an indented JSON document, whose members each have a line. */
 export class IndentedRecords implements MultilineRecords {
   readonly completeLength: number;
+  private readonly text: string;
   private readonly layout: JsonLayout;
   /** Unix ms. */
   private readonly times = new Map<JsonRecord | undefined, number>();
@@ -22,7 +25,7 @@ export class IndentedRecords implements MultilineRecords {
     private readonly form: ClientFileForm,
     private readonly stream: { key: number },
   ) {
-    const { text } = new ByteText(bytes);
+    const text = (this.text = new ByteText(bytes).text);
     this.layout = new JsonLayout(text);
     const open = this.layout.unfinished.find(({ start }) => text.length - start < maxRecordBytes);
     this.completeLength = open ? text.lastIndexOf(form.lineEnd, open.start) + 1 : text.length;
@@ -63,7 +66,7 @@ export class IndentedRecords implements MultilineRecords {
     const copies = new Set<number>();
     for (const { record, from, to } of this.layout.split(starts)) {
       wrapperTimes?.fill(this.times.get(record) ?? NaN, from, to);
-      if (starts[from] === starts[to - 1]) continue;
+      if (starts[from] === starts[to - 1] || this.isList(starts.subarray(from, to))) continue;
       const lines = Array.from({ length: to - from }, (_, at) => ({
         row: from + at,
         text: piece.record(from + at).text,
@@ -74,5 +77,13 @@ export class IndentedRecords implements MultilineRecords {
       for (const [at, { row }] of kept.entries()) links[row] = at === 0 ? 0 : RowLink.sameRecord;
     }
     return piece.without(copies);
+  }
+
+  /** Whether some of the lines at these offsets are further strings of an array, and so records of their own. */
+  private isList(starts: Uint32Array): boolean {
+    return starts.some((start) => {
+      furtherString.lastIndex = start;
+      return furtherString.test(this.text);
+    });
   }
 }

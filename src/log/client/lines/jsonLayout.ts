@@ -1,6 +1,6 @@
 import { lastAtOrBefore } from '../../collections/binarySearch';
 
-/** An object or array that is a whole document, or an element of an array. */
+/** An object or array that is a whole document, an element of an array, or stored under an id. */
 export interface JsonRecord {
   readonly start: number;
   /** The record that contains it. */
@@ -10,11 +10,14 @@ export interface JsonRecord {
 interface RecordRun {
   readonly record: JsonRecord;
   readonly from: number;
-  readonly to: number;
+  to: number;
 }
 
 /** Logs Insights and OpenTelemetry write the members of a record as an array of such objects. */
 const namedValue = /\{\s*"(?:field|key)"\s*:\s*"[^"]{0,256}"\s*,\s*"value"/y;
+
+/** Follows a name that is no id, which ends in a digit or has two in a row. PowerShell puts two spaces after a colon. */
+const fieldValue = /(?<=(?<!(?:\d|\d\d[\w-]{1,64})" ?): {0,2})/y;
 
 /** Finds the record around each place in JSON text, which may be any part of a document. */
 export class JsonLayout {
@@ -59,16 +62,19 @@ export class JsonLayout {
       const from = to;
       const end = this.offsets[at + 1] ?? Infinity;
       while (to < offsets.length && (offsets[to] ?? 0) < end) to++;
-      if (to > from) runs.push({ record, from, to });
+      if (to === from) continue;
+      const last = runs.at(-1);
+      if (last?.record === record) last.to = to;
+      else runs.push({ record, from, to });
     }
     return runs;
   }
 }
 
-/** Whether a bracket opens something else than the value of a member. */
+/** Whether a bracket opens something else than the value of a field. */
 function beginsRecord(text: string, at: number): boolean {
-  namedValue.lastIndex = at;
-  return !/: ?$/.test(text.slice(Math.max(0, at - 2), at)) && !namedValue.test(text);
+  fieldValue.lastIndex = namedValue.lastIndex = at;
+  return !fieldValue.test(text) && !namedValue.test(text);
 }
 
 /** How far up a record's time may be. The limit keeps deeply nested input linear. */

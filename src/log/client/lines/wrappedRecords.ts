@@ -269,8 +269,8 @@ const exportStart =
 /** The members that hold the time of a record. */
 export const timeNames =
   '@?timestamp|time|ts|@t|asctime|date|datetime|timeMillis|epochSecond|__REALTIME_TIMESTAMP';
-const timeLine = new RegExp(String.raw`^[ \t]*"(?:${timeNames})" ?: ?"?\d{4}`, 'im');
-const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|_raw|timeUnixNano)" ?: ?"/m;
+const timeLine = new RegExp(String.raw`^[ \t]*"(?:${timeNames})" ?: {0,2}"?\d{4}`, 'im');
+const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|_raw|timeUnixNano)" ?: {0,2}"/m;
 /** A string that has a line of its own, because it is in an array. */
 const listedString = /^\s*"[^"\\]*(?:\\.[^"\\]*)*",?\s*$/;
 
@@ -286,7 +286,7 @@ export function isIndentedExport(head: string): boolean {
 /** Whether a text is JSON or CSV whose records have times of their own, even in a form that is not read. */
 export function hasTimedRecords(head: string): boolean {
   return (
-    isCsvExport(head) || /"(?:[\w@.]{0,32}(?:time|date)\w{0,32}|ts|@t)" ?: ?"?\d{4}/i.test(head)
+    isCsvExport(head) || /"(?:[\w@.]{0,32}(?:time|date)\w{0,32}|ts|@t)" ?: {0,2}"?\d{4}/i.test(head)
   );
 }
 

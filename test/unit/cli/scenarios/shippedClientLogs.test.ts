@@ -227,6 +227,15 @@ describe('a JSON record of a client log', () => {
     );
   });
 
+  it('keeps equal strings of one array apart', () => {
+    const line = clientRecord({ level: 'WARN', message: 'Nobody has seen this' });
+    const log = index(JSON.stringify({ events: [line, line, line] }, undefined, 2));
+    assert.deepEqual(
+      log.failures.map(({ count }) => count),
+      [3],
+    );
+  });
+
   it('gets no time from another record, unless it continues a stack trace', () => {
     const records = [
       { message: 'Cfm3LoginHSM returned: 0xa3', time },
