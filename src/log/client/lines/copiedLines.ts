@@ -5,8 +5,8 @@ import { hasClientMark } from './looksLikeClientLog';
 /** The lines of one member of a JSON record, or of one cell of a CSV row. */
 export type MemberLines = readonly { readonly text: string }[];
 
-/** How a search engine marks what it has found. */
-const highlight = /@\/?kibana-highlighted-field@|<\/?em>/g;
+/** How a search engine marks what it has found, and colours whose escape character a shipper has spelt out or dropped. */
+const markup = /@\/?kibana-highlighted-field@|<\/?em>|(?:#033|\\033|\\x1b|\^\[)?\[\d[\d;]{0,32}m/g;
 /** The priority with which a raw syslog message begins. */
 const syslogStart = /^<\d{1,3}>/;
 /** The value of `error.type` or `exception.type`. */
@@ -18,7 +18,7 @@ const maxCompared = 16;
 export function findCopiedLines<Lines extends MemberLines>(
   members: readonly Lines[],
 ): ReadonlySet<Lines[number]> {
-  const keys = members.map((lines) => lines.map(({ text }) => text.replace(highlight, '').trim()));
+  const keys = members.map((lines) => lines.map(({ text }) => text.replace(markup, '').trim()));
   const isLesser = keys.map(() => false);
   if (keys.length <= maxCompared) {
     for (const [at, own] of keys.entries()) {

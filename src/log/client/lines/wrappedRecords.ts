@@ -47,6 +47,7 @@ const jsonString = /"([^"\\]*(?:\\.[^"\\]*)*)"(\s*:)?/g;
 const csvStart = new RegExp(
   String.raw`^(?:\d{13}|${insightsTime}|"\w{3} \d\d?, \d{4} @ [\d:.]{8,18}"),`,
 );
+const columnName = /^\ufeff?"?[a-z@_][\w@. [\]()-]*"?$/i;
 /** The rest of a row whose message ends with a newline. */
 const csvRowEnd = /^"(?:,|\r?$)/;
 /** A row that is copied from a table of the ECS console: a local time, a record of the SDK and the container. */
@@ -108,8 +109,8 @@ function splitMessage({ text, start, end }: WrappedRecord): readonly WrappedReco
  * too, so only a container's `log` or a copied line shows that it is a wrapper.
  */
 function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
-  const at = line.indexOf('{"');
-  if (at < 0 || !line.trimEnd().endsWith('}')) return undefined;
+  const at = /\}\]?\s*$/.test(line.slice(-8)) ? line.search(/\{ ?"/) : -1;
+  if (at < 0) return undefined;
   // Padding keeps the columns.
   const json = line.slice(at).padStart(line.length);
   const records = unwrapMessages(json, findJsonMessages(json));
@@ -249,7 +250,8 @@ export function isCsvExport(head: string): boolean {
 /** Whether a text begins as any CSV file: with the names of columns, or with a console's rows below a title. */
 export function hasCells(head: string): boolean {
   const lines = head.slice(0, 4096).split(/\r?\n/, 8);
-  const hasNames = /^\ufeff?"?[\w@.-]+"?(?:,"?[\w@.-]+"?)+$/.test(lines[0] ?? '');
+  const names = lines[0]?.split(',') ?? [];
+  const hasNames = names.length > 1 && names.every((name) => columnName.test(name));
   return hasNames || lines.some((line) => csvStart.test(line));
 }
 
