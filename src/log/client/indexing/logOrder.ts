@@ -89,7 +89,7 @@ export class LogOrder<Extra = undefined> {
   /** After `end`. */
   get doubt(): OrderDoubt | undefined {
     const { falls, rises } = this.printed;
-    if (this.isReversed) return undefined;
+    if (this.isReversed || this.isSavedInOrder) return undefined;
     if (this.isFalling) return { sentence: tooLargeMessage(this.limit), isRefusal: false };
     // Each stream of a result may be in order, with a step back to the next.
     if (this.isSearchResult && 2 * falls > rises)
@@ -102,7 +102,12 @@ export class LogOrder<Extra = undefined> {
   }
 
   private get isFalling(): boolean {
-    return this.printed.isFalling || this.wrapped.isFalling;
+    return this.wrapped.isFalling || (this.printed.isFalling && !this.isSavedInOrder);
+  }
+
+  /** Only known while no printed time has risen, because a wrapper's times are not read after that. */
+  private get isSavedInOrder(): boolean {
+    return !this.hasRisen && this.wrapped.rises > 0 && this.wrapped.falls === 0;
   }
 
   private addTimes(piece: ClientPiece): void {
@@ -118,7 +123,7 @@ export class LogOrder<Extra = undefined> {
       if (isTimed || (link & RowLink.inheritsTime) !== 0 || Number.isNaN(time)) continue;
       isTimed = true;
       printed.add(time);
-      if (wrapped.rises === 0) wrapped.add(piece.wrapperTimeMs(row));
+      if (!this.hasRisen) wrapped.add(piece.wrapperTimeMs(row));
     }
   }
 

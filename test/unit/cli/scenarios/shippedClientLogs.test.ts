@@ -162,6 +162,14 @@ describe('a client log that is newest first', () => {
       );
   });
 
+  it('is not one whose wrapper has rising times, although two threads have printed falling ones', async () => {
+    const log = lineShapes.Docker(
+      [2, 1].map((minute, at) => ({ timeMs: timeAt(3) + at, text: clientRecord(partsAt(minute)) })),
+    );
+    assert.equal(index(log).isReversed, false);
+    assert.equal((await run(['summary'], log)).stderr, '');
+  });
+
   it('joins the lines of an answer of the CloudHSM CLI that were shipped one by one', () => {
     const answer = JSON.stringify({ error_code: 1, data: 'Nobody has seen this' }, undefined, 2);
     const lines = answer.split('\n').map((line, at) => ({ timeMs: timeAt(0) + at, text: line }));
