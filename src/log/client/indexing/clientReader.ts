@@ -108,7 +108,7 @@ export class ClientReader {
   }
 
   private findRecords(bytes: () => Uint8Array): MultilineRecords | undefined {
-    if (this.form.isExport) return new IndentedRecords(bytes(), this.form, this.stream);
+    if (this.form.hasRecordLines) return new IndentedRecords(bytes(), this.form, this.stream);
     return this.form.hasCells ? new CsvRecords(bytes(), this.form.lineEnd) : undefined;
   }
 

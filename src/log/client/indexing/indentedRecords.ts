@@ -9,9 +9,12 @@ import { maxRecordBytes, type MultilineRecords } from './multilineRecords';
 import { RowLink } from './recordRows';
 import type { ClientFileForm } from './rowTexts';
 
+/** A string after the first in an array is a record of its own. */
 const furtherString = /(?<=",\r?\n)[ \t]*"[^"\\\n]*(?:\\.[^"\\\n]*)*",?\r?\n/y;
+const memberStart = /[ \t]+"[^"\n]{1,64}" ?:/y;
+const lastBracket = /[[{]\r?\n/y;
 
-/** The records of an indented JSON document, whose members each have a line. */
+/** The records of indented JSON, whose members each have a line. */
 export class IndentedRecords implements MultilineRecords {
   readonly completeLength: number;
   private readonly text: string;
@@ -27,11 +30,14 @@ export class IndentedRecords implements MultilineRecords {
   ) {
     const text = (this.text = new ByteText(bytes).text);
     this.layout = new JsonLayout(text);
-    const open = this.layout.unfinished.find(({ start }) => text.length - start < maxRecordBytes);
+    const open = this.layout.unfinished.find(
+      (one) => text.length - one.start < maxRecordBytes && this.isIndented(one),
+    );
     this.completeLength = open ? text.lastIndexOf(form.lineEnd, open.start) + 1 : text.length;
   }
 
   completeLines({ columns, patterns, unmatched }: MatchedLines): void {
+    if (!this.form.isExport) return;
     const { starts, times, kinds, threads } = columns;
     // Matched records of the SDK already have their own time, which is not the event's. Decoded ones get it later.
     const isRecord = patterns.map(({ sample }) => sample?.kind === 'record');
@@ -63,27 +69,40 @@ export class IndentedRecords implements MultilineRecords {
   joinRows(piece: ClientPiece): ClientPiece {
     const { starts } = piece.columns;
     const { links, wrapperTimes } = piece.rows;
+    const { isExport } = this.form;
     const copies = new Set<number>();
     for (const { record, from, to } of this.layout.split(starts)) {
-      wrapperTimes?.fill(this.times.get(record) ?? NaN, from, to);
-      if (starts[from] === starts[to - 1] || this.isList(starts.subarray(from, to))) continue;
-      const lines = Array.from({ length: to - from }, (_, at) => ({
-        row: from + at,
-        text: piece.record(from + at).text,
-      }));
+      if (isExport) wrapperTimes?.fill(this.times.get(record) ?? NaN, from, to);
+      if (starts[from] === starts[to - 1] || !this.isIndented(record)) continue;
+      const all = Array.from({ length: to - from }, (_, at) => from + at);
+      if (isExport && all.some((row) => this.hasAt(furtherString, starts[row]))) continue;
+      const rows = isExport ? all : this.timeMessages(piece, all);
+      const lines = rows.map((row) => ({ row, text: piece.record(row).text }));
       const members = [...groupBy(lines, ({ row }) => starts[row]).values()];
       for (const { row } of findCopiedLines(members)) copies.add(row);
-      const kept = lines.filter(({ row }) => !copies.has(row));
-      for (const [at, { row }] of kept.entries()) links[row] = at === 0 ? 0 : RowLink.sameRecord;
+      const kept = rows.filter((row) => !copies.has(row));
+      for (const [at, row] of kept.entries()) links[row] = at === 0 ? 0 : RowLink.sameRecord;
     }
     return piece.without(copies);
   }
 
-  /** Whether some of the lines at these offsets are further strings of an array, and so records of their own. */
-  private isList(starts: Uint32Array): boolean {
-    return starts.some((start) => {
-      furtherString.lastIndex = start;
-      return furtherString.test(this.text);
-    });
+  /** Among other text, each line of a record is a row. Gives those with a message the record's time, and returns them. */
+  private timeMessages(piece: ClientPiece, rows: readonly number[]): readonly number[] {
+    const { starts, times } = piece.columns;
+    const members = rows.filter((row) => this.hasAt(memberStart, starts[row]));
+    const messages = members.filter((row) => piece.isWrapped(row));
+    const timed = members.find((row) => piece.hasOwnTime(row) && !piece.isWrapped(row));
+    for (const row of messages) if (!piece.hasOwnTime(row)) times[row] = times[timed ?? -1] ?? NaN;
+    return messages;
+  }
+
+  /** A bracket in other text need not be JSON, and may never close. */
+  private isIndented({ start }: JsonRecord): boolean {
+    return this.form.isExport || this.hasAt(lastBracket, start);
+  }
+
+  private hasAt(pattern: RegExp, offset = 0): boolean {
+    pattern.lastIndex = offset;
+    return pattern.test(this.text);
   }
 }

@@ -16,6 +16,7 @@ import {
   exportedLine,
   exportedMessage,
   hasCells,
+  hasRecordLines,
   hasTimedRecords,
   hasTimeLines,
   isCsvExport,
@@ -36,6 +37,8 @@ export interface ClientFileForm {
   readonly isExport: boolean;
   /** Whether that document has the times of its events. */
   readonly hasTimeLines: boolean;
+  /** Whether it has indented JSON records, be it such a document or not. */
+  readonly hasRecordLines: boolean;
   /** A CSV file from the CloudWatch console. */
   readonly isCsv: boolean;
   /** Any CSV file. */
@@ -59,6 +62,7 @@ export function detectClientFileForm(head: string, nowMs = Date.now()): ClientFi
     lineEnd,
     isExport,
     hasTimeLines: isExport && hasTimeLines(head),
+    hasRecordLines: isExport || (!isCsv && hasRecordLines(head)),
     isCsv,
     hasCells: isCsv || hasCells(head),
     hasTimedRecords: hasTimedRecords(head) || (isExport && hasTimeLines(head)),

@@ -17,7 +17,7 @@ interface RecordRun {
 const namedValue = /\{\s*"(?:field|key)"\s*:\s*"[^"]{0,256}"\s*,\s*"value"/y;
 
 /** Follows a name that is no id, which ends in a digit or has two in a row. PowerShell puts two spaces after a colon. */
-const fieldValue = /(?<=(?<!(?:\d|\d\d[\w-]{1,64})" ?): {0,2})/y;
+const fieldValue = /(?<=(?<!\d|\d\d[\w-]{1,64})" ?: {0,2})/y;
 
 /** Finds the record around each place in JSON text, which may be any part of a document. */
 export class JsonLayout {

@@ -69,7 +69,8 @@ export function createStampReader(
   }
   const members = [...plain.matchAll(timeMember)];
   if (members.length === 0) return ({ text }) => readTextStamp(text, logClock);
-  if (!/[}\]]\s*,?\s*[{[]/.test(plain) || dockerTime.test(plain.slice(-48))) {
+  const isOneRecord = members.length === 1 && !/[}\]]\s*,?\s*[{[]/.test(plain);
+  if (isOneRecord || dockerTime.test(plain.slice(-48))) {
     const stamp = readJsonStamp(plain, logClock);
     return () => stamp;
   }

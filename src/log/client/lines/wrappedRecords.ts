@@ -280,9 +280,14 @@ const listedString = /^\s*"[^"\\]*(?:\\.[^"\\]*)*",?\s*$/;
 export function isIndentedExport(head: string): boolean {
   if (!exportStart.test(head)) return false;
   if (/"(?:events|logEvents|ingestionTime|@message)"/.test(head)) return true;
-  const hasRecords = isSearchResult(head) || hasTimeLines(head) || recordLine.test(head);
+  const hasRecords = isSearchResult(head) || hasTimeLines(head) || hasRecordLines(head);
   // An application may begin its log with a document, and the CloudHSM CLI answers with one.
   return hasRecords && !/^[^\s[\]{}]|"error_code": ?\d/m.test(head);
+}
+
+/** Whether a text has indented JSON with a message, possibly among other lines, as from `aws logs tail --format json`. */
+export function hasRecordLines(head: string): boolean {
+  return recordLine.test(head);
 }
 
 /** Whether a text is JSON or CSV whose records have times of their own, even in a form that is not read. */

@@ -244,6 +244,23 @@ describe('a JSON record of a client log', () => {
     );
   });
 
+  it('keeps its time, and stays apart from an equal one, among other text', () => {
+    const message = 'C_Sign failed with error CKR_KEY_HANDLE_INVALID : 0x00000060';
+    const records = [1, 5].map((minute) => ({ message, ...partsAt(minute) }));
+    const indented = (value: unknown): string => JSON.stringify(value, undefined, 2);
+    for (const text of [
+      `Exported log [1 of 2\n${indented(records)}\n`,
+      `${indented(records)}\nme@web:~$ \n`,
+      records.map((one) => `Received: ${indented(one)}\n`).join(''),
+      JSON.stringify({ 'event-1': records[0], 'event-2': records[1] }),
+    ])
+      assert.deepEqual(
+        factsOf(index(text)).map(({ count, first, last }) => [count, first, last]),
+        [[2, timeAt(1), timeAt(5)]],
+        text,
+      );
+  });
+
   it('gets no time from another record, unless it continues a stack trace', () => {
     const records = [
       { message: 'Cfm3LoginHSM returned: 0xa3', time },
