@@ -69,6 +69,10 @@ export class ClientPiece implements ClientRows {
     this.kinds[row] = this.rows.samples.push(isEcho ? { ...line, isEcho } : line) - 1;
   }
 
+  addLink(row: number, link: number): void {
+    this.rows.links[row] = (this.rows.links[row] ?? 0) | link;
+  }
+
   hasLink(row: number, link: number): boolean {
     return ((this.rows.links[row] ?? 0) & link) !== 0;
   }

@@ -55,7 +55,7 @@ export class ClientReader {
     this.eventTimeMs = eventTimeMs;
     this.lineEnd = this.form.lineEnd.charCodeAt(0);
     this.decoder = new LineDecoder(this.form);
-    this.times = new RowTimes(this.form);
+    this.times = new RowTimes(this.form.clock);
     this.years = new RowYears(this.form.clock);
   }
 

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../collections/slices';
 import { formatBytes } from '../../text/quantities';
+import { dayMs } from '../../time/units';
 import type { ClientPiece } from './clientPiece';
 import { RowLink } from './recordRows';
 import { reverseRecords } from './reversedRecords';
@@ -22,7 +23,7 @@ export interface OrderDoubt {
 class Trend {
   falls = 0;
   rises = 0;
-  private last = NaN;
+  last = NaN;
 
   get isFalling(): boolean {
     return this.falls > 0 && this.rises === 0;
@@ -122,6 +123,8 @@ export class LogOrder<Extra = undefined> {
       isTimed &&= (link & RowLink.sameRecord) !== 0;
       if (isTimed || (link & RowLink.inheritsTime) !== 0 || Number.isNaN(time)) continue;
       isTimed = true;
+      // A time of day that falls far, or past midnight, was put on the next day.
+      if ((link & RowLink.inheritsDate) !== 0 && time - printed.last > dayMs / 2) continue;
       printed.add(time);
       if (!this.hasRisen) wrapped.add(piece.wrapperTimeMs(row));
     }

@@ -25,7 +25,7 @@ export interface DecodedRecord {
 }
 
 /** How a row depends on the one above it, as bits. */
-export const RowLink = { sameRecord: 1, inheritsTime: 2 } as const;
+export const RowLink = { sameRecord: 1, inheritsTime: 2, inheritsDate: 4 } as const;
 
 /** What a piece knows of its rows. */
 export interface RecordRows {

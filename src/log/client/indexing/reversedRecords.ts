@@ -1,4 +1,5 @@
 /** Turns the pieces of a log that is newest first into those of the same log, oldest first. */
+import { dayMs } from '../../time/units';
 import { lineRoleOf } from '../lineRoles';
 import { ContextTracker } from '../lines/lineContext';
 import type { ClientPiece } from './clientPiece';
@@ -29,14 +30,28 @@ export function* reverseRecords(
     if (source === undefined || rows.length === 0) continue;
     const piece = source.select(rows, { ...source.form, isNewestFirst: false });
     for (let row = 0; row < piece.length; row++) {
+      const time = piece.timeMs(row) ?? NaN;
       if (piece.hasLink(row, RowLink.inheritsTime)) piece.columns.times[row] = NaN;
+      else if (piece.hasLink(row, RowLink.inheritsDate))
+        piece.columns.times[row] = (time + piece.form.clock.zoneMs) % dayMs;
       if (piece.pattern(row) === undefined || contexts.isAwaiting)
         piece.setContext(row, contexts.next(piece.record(row).text));
     }
-    times ??= new RowTimes(piece.form);
+    times ??= new RowTimes({ ...piece.form.clock, firstMs: findLastDateMs(pieces) });
     times.complete(piece);
     yield { index, rows, piece };
   }
+}
+
+/** The last time in the file that has a date of its own; NaN for none. */
+function findLastDateMs(pieces: readonly ClientPiece[]): number {
+  for (const piece of pieces.toReversed()) {
+    const time = piece.columns.times.findLast(
+      (_, row) => piece.hasOwnTime(row) && !piece.hasLink(row, RowLink.inheritsDate),
+    );
+    if (time !== undefined) return time;
+  }
+  return NaN;
 }
 
 /** A record may go on in later pieces. The lines above the first record stay first. */

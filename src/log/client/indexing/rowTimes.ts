@@ -1,9 +1,9 @@
 import { dayMs } from '../../time/units';
 import { lineRoleOf } from '../lineRoles';
 import { lineShape } from '../lines/errorForms';
+import type { LogClock } from '../lines/lineTimes';
 import type { ClientPiece } from './clientPiece';
 import { RowLink } from './recordRows';
-import type { ClientFileForm } from './rowTexts';
 
 /** Completes the times that depend on other lines, piece by piece. */
 export class RowTimes {
@@ -12,8 +12,8 @@ export class RowTimes {
   /** The time of the last row, if the next one can belong to its record. */
   private inheritedTime = NaN;
 
-  constructor(private readonly form: ClientFileForm) {
-    this.latest = form.clock.firstMs;
+  constructor(private readonly clock: LogClock) {
+    this.latest = clock.firstMs;
   }
 
   /**
@@ -33,10 +33,12 @@ export class RowTimes {
       const time = times[row] ?? NaN;
       if (row > 0) follow(row - 1);
       if (isRecord(row)) continue;
-      if (!Number.isNaN(time)) times[row] = this.nearestDay(time);
-      else if (!Number.isNaN(this.inheritedTime) && mayInheritTime(piece, row)) {
+      if (!Number.isNaN(time)) {
+        times[row] = this.nearestDay(time);
+        piece.addLink(row, RowLink.inheritsDate);
+      } else if (!Number.isNaN(this.inheritedTime) && mayInheritTime(piece, row)) {
         times[row] = this.inheritedTime;
-        piece.rows.links[row] = (piece.rows.links[row] ?? 0) | RowLink.inheritsTime;
+        piece.addLink(row, RowLink.inheritsTime);
       }
     }
     if (times.length > 0) follow(times.length - 1);
@@ -45,7 +47,7 @@ export class RowTimes {
   /** Puts a time of day on the date of the last time, or on the next if it is much earlier. */
   private nearestDay(sinceMidnight: number): number {
     const { latest } = this;
-    const time = latest - ((latest + this.form.clock.zoneMs) % dayMs) + sinceMidnight;
+    const time = latest - ((latest + this.clock.zoneMs) % dayMs) + sinceMidnight;
     return time < latest - dayMs / 24 ? time + dayMs : time;
   }
 }

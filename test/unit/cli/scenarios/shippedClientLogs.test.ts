@@ -170,6 +170,17 @@ describe('a client log that is newest first', () => {
     assert.equal((await run(['summary'], log)).stderr, '');
   });
 
+  it('gives a time of day the date that it has in the plain log, also hours apart and past midnight', () => {
+    const lines = [
+      ...unreachable.map((one) => one.text),
+      ...['12:00', '23:50', '00:10'].map((at) => `${at}:00.000 [main] ERROR App - ${refusedLogin}`),
+      connectingLine('10.9.1.7', partsAt(24 * 60)),
+    ];
+    const reversed = index(lines.toReversed().join('\n'));
+    assert.equal(reversed.isReversed, true);
+    assert.deepEqual(factsOf(reversed), factsOf(index(lines.join('\n'))));
+  });
+
   it('joins the lines of an answer of the CloudHSM CLI that were shipped one by one', () => {
     const answer = JSON.stringify({ error_code: 1, data: 'Nobody has seen this' }, undefined, 2);
     const lines = answer.split('\n').map((line, at) => ({ timeMs: timeAt(0) + at, text: line }));
