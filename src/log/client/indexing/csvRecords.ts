@@ -18,17 +18,17 @@ interface CellLine {
 export class CsvRecords implements MultilineRecords {
   readonly completeLength: number;
   private readonly text: string;
-  private readonly records: CsvRecord[] = [];
+  /** Where each record ends. Few have several rows, so only those are parsed again for their cells. */
+  private readonly ends: number[] = [];
 
   constructor(bytes: Uint8Array, lineEnd: string) {
     const text = (this.text = new ByteText(bytes).text);
     let at = 0;
     for (let record; at < text.length && (record = parseCsvRecord(text, at, false, ','));) {
-      this.records.push(record);
       at = record.next;
+      this.ends.push(at);
     }
-    const last = at < text.length ? parseCsvRecord(text, at, true, ',') : undefined;
-    if (last !== undefined) this.records.push(last);
+    this.ends.push(text.length);
     const isAwaited = at < text.length && text.length - at < maxRecordBytes;
     this.completeLength = isAwaited ? text.slice(0, at).lastIndexOf(lineEnd) + 1 : text.length;
   }
@@ -37,11 +37,15 @@ export class CsvRecords implements MultilineRecords {
     const { starts } = piece.columns;
     const copies = new Set<number>();
     let to = 0;
-    for (const record of this.records) {
+    let start = 0;
+    for (const end of this.ends) {
       const from = to;
-      while (to < piece.length && (starts[to] ?? 0) < record.next) to++;
+      while (to < piece.length && (starts[to] ?? 0) < end) to++;
+      const record = to - from > 1 ? parseCsvRecord(this.text, start, true, ',') : undefined;
+      start = end;
       // The quote that a damaged record lacks would make one record of many.
-      if (to - from > 1 && record.lost !== 'csv') this.joinRecord(piece, record, from, to, copies);
+      if (record?.next === end && record.lost !== 'csv')
+        this.joinRecord(piece, record, from, to, copies);
     }
     return piece.without(copies);
   }
