@@ -34,7 +34,7 @@ export const noteKinds = {
   'unread-rotation': { exitCode: 2, effect: 'unknown-file' },
   /** A client log whose records are in no order that can be established. */
   unsorted: { exitCode: 2, effect: 'harmless' },
-  /** A client log that is read from the top, although it is mostly newest first. */
+  /** A client log that is read from the top, although it is not oldest first. */
   'newest-first': { exitCode: 0, effect: 'harmless' },
   /** A file or folder that was given as a log, but is plainly something else. */
   eventless: { exitCode: 1, effect: 'harmless' },

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../collections/slices';
 import { formatBytes } from '../../text/quantities';
-import { dayMs } from '../../time/units';
+import { dayMs, minuteMs } from '../../time/units';
 import type { ClientPiece } from './clientPiece';
 import { RowLink } from './recordRows';
 import { reverseRecords } from './reversedRecords';
@@ -23,6 +23,7 @@ export interface OrderDoubt {
 class Trend {
   falls = 0;
   rises = 0;
+  deepestFallMs = 0;
   last = NaN;
 
   get isFalling(): boolean {
@@ -32,6 +33,7 @@ class Trend {
   add(time: number): void {
     if (time > this.last) this.rises++;
     else if (time < this.last) this.falls++;
+    if (this.last - time > this.deepestFallMs) this.deepestFallMs = this.last - time;
     this.last = time;
   }
 }
@@ -89,12 +91,14 @@ export class LogOrder<Extra = undefined> {
 
   /** After `end`. */
   get doubt(): OrderDoubt | undefined {
-    const { falls, rises } = this.printed;
+    const { falls, rises, deepestFallMs } = this.printed;
     if (this.isReversed || this.isSavedInOrder) return undefined;
     if (this.isFalling) return { sentence: tooLargeMessage(this.limit), isRefusal: false };
     // Each stream of a result may be in order, with a step back to the next.
     if (this.isSearchResult && 2 * falls > rises)
       return { sentence: unsortedResultMessage(), isRefusal: true };
+    if (this.isSearchResult && deepestFallMs > minuteMs)
+      return { sentence: unsortedResultMessage(), isRefusal: false };
     return falls > 2 * rises ? { sentence: partlyReversedMessage(), isRefusal: false } : undefined;
   }
 

@@ -198,6 +198,13 @@ describe('a client log that is newest first', () => {
     assert.equal(code, 0);
   });
 
+  it('is read with a note if it is a search result with one step back', async () => {
+    const moved = [1, 2, 4, 0, 3].map((at) => unreachable[at]!);
+    const { stderr, code } = await run(['summary'], recordShapes['a search result'](moved));
+    assert.match(stderr, /not sorted by time/);
+    assert.equal(code, 0);
+  });
+
   it('is refused if it is a search result that is sorted by something else', async () => {
     const shuffled = [3, 0, 4, 2, 1].map((at) => unreachable[at]!);
     const { stderr, code } = await run(['summary'], recordShapes['a search result'](shuffled));
