@@ -10,6 +10,8 @@ import { reverseRecords } from './reversedRecords';
 const maxReversedBytes = 100e6;
 /** Less is kept while no time has fallen, so that a log without times needs little memory. */
 const maxUndecidedBytes = 4e6;
+/** How far out of order threads may print their times. */
+const maxJitterMs = 1000;
 
 /** Why the failures of a log may be wrong. */
 export interface OrderDoubt {
@@ -110,9 +112,11 @@ export class LogOrder<Extra = undefined> {
     return this.wrapped.isFalling || (this.printed.isFalling && !this.isSavedInOrder);
   }
 
-  /** Only known while no printed time has risen, because a wrapper's times are not read after that. */
+  /** Whether the wrapper's times only rise, and the printed ones fall no more than those of two threads may. */
   private get isSavedInOrder(): boolean {
-    return !this.hasRisen && this.wrapped.rises > 0 && this.wrapped.falls === 0;
+    const { printed, wrapped } = this;
+    const isJitter = printed.rises === 0 && printed.falls * printed.deepestFallMs < maxJitterMs;
+    return isJitter && wrapped.rises > 0 && wrapped.falls === 0;
   }
 
   private addTimes(piece: ClientPiece): void {

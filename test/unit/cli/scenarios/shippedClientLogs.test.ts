@@ -163,11 +163,16 @@ describe('a client log that is newest first', () => {
   });
 
   it('is not one whose wrapper has rising times, although two threads have printed falling ones', async () => {
-    const log = lineShapes.Docker(
-      [2, 1].map((minute, at) => ({ timeMs: timeAt(3) + at, text: clientRecord(partsAt(minute)) })),
-    );
-    assert.equal(index(log).isReversed, false);
-    assert.equal((await run(['summary'], log)).stderr, '');
+    const save = (fallMs: number): string =>
+      lineShapes.Docker(
+        [fallMs, 0].map((ms, at) => ({
+          timeMs: timeAt(30) + at,
+          text: clientRecord({ time: new Date(timeAt(0) + ms).toISOString() }),
+        })),
+      );
+    assert.equal(index(save(2)).isReversed, false);
+    assert.equal((await run(['summary'], save(2))).stderr, '');
+    assert.equal(index(save(60_000)).isReversed, true);
   });
 
   it('gives a time of day the date that it has in the plain log, also hours apart and past midnight', () => {
