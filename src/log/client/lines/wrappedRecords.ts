@@ -214,10 +214,10 @@ function findRowMessages(line: string): readonly WrappedRecord[] {
   const cells = csvCells(line);
   const quoted = cells.filter((cell) => cell && line.includes(`,"${cell.replaceAll('"', '""')}`));
   // Kibana quotes ids and paths too.
-  const spaced = quoted.filter((cell) => cell.includes(' '));
+  const spaced = cells.filter((cell) => cell.includes(' '));
   const text =
     (spaced.length > 1 ? spaced.find(looksLikeClientLog) : undefined) ??
-    spaced[0] ??
+    quoted.find((cell) => cell.includes(' ')) ??
     cells.find(looksLikeClientLog) ??
     quoted[0] ??
     parseAwsCliRow(line)?.message ??
