@@ -262,11 +262,16 @@ export class VSCodeWindow {
       .locator('.active-line-number')
       .filter({ hasText: new RegExp(`^${line}$`) })
       .first();
-    // Enter does nothing if the box has not parsed the line number yet.
+    // Enter does nothing if the box has not parsed the line number yet. The box closes if the editor takes the focus.
     for (let left = waitMs; left > 0; left -= retryMs) {
       await this.page.keyboard.press('Control+G');
-      await this.enter(`:${line}`);
-      await this.quickInput().waitFor({ state: 'hidden' });
+      const input = this.quickInput();
+      const isEntered = await input
+        .fill(`:${line}`, { timeout: retryMs })
+        .then(() => input.press('Enter', { timeout: retryMs }))
+        .then(() => true, ignoreTimeout);
+      if (!isEntered) continue;
+      await input.waitFor({ state: 'hidden' });
       const isThere = await there.waitFor({ timeout: retryMs }).then(() => true, ignoreTimeout);
       if (isThere) return;
     }

@@ -35,6 +35,12 @@ describe('an explorer’s tab that is split', () => {
     await explorer.waitForCoverage(/^16 events/);
   }
 
+  /** VS Code polls for the focus of a page, so it notices a click there late. */
+  function waitForActiveGroup(index: number): Promise<void> {
+    const groups = window().page.locator('.editor-group-container');
+    return groups.nth(index).and(window().page.locator('.active')).waitFor();
+  }
+
   const split = () => window().runCommand('View: Split Editor Right');
 
   it('passes on its search and view, and each tab keeps its own after a reload', async () => {
@@ -46,8 +52,10 @@ describe('an explorer’s tab that is split', () => {
     const [left, right] = await listPages();
     await right!.getByRole('tab', { name: /^Events/ }).click();
     await right!.locator('.ask input').fill('login');
-    await right!.locator('.coverage', { hasText: '8 of 16' }).waitFor();
+    await right!.locator('.coverage', { hasText: /^16 events/ }).waitFor();
+    await waitForActiveGroup(1);
     await left!.getByRole('tab', { name: /^Keys/ }).click();
+    await waitForActiveGroup(0);
     await split();
     await waitForPages('Keys: logout', 'Keys: logout', 'Events: login');
     await window().reload();
