@@ -10,6 +10,7 @@ import { indexBytes } from '../../log/table/indexLog';
 import { tallyOf } from '../../log/table/pieceTally';
 import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import { detectEncoding } from './textEncoding';
+import { hasEscapeByte } from './lateColours';
 
 /**
  * Whether a file is in the HSM's own format, and so can be indexed in place and in parallel.
@@ -32,11 +33,9 @@ export function isRawLogFile(head: Uint8Array, indexed?: () => EventTable | unde
   );
 }
 
-const escape = 0x1b;
-
 /** The scanner takes a tool's colour codes for a part of an opcode or a response, and skips a coloured handle. */
 function hasColourCodes(head: Uint8Array): boolean {
-  return head.includes(escape) && withoutFreeText(new ByteText(head).text).includes('\u001b');
+  return hasEscapeByte(head) && withoutFreeText(new ByteText(head).text).includes('\u001b');
 }
 
 /** Indexes the head, except for a last event that may be incomplete. */
