@@ -180,6 +180,15 @@ function isOneRecord(line: usize, end: usize): bool {
   return load<u8>(end - 1) != 0;
 }
 
+/** Whether a member's line has only a name and a string, and so no bracket of the document. */
+function isOneString(line: usize, end: usize): bool {
+  let quotes = 0;
+  for (let at = line; at < end; at += 16) quotes += popcnt(where(v128.load(at), 0x22) & ((1 << min(16, i32(end - at))) - 1));
+  if (load<u8>(end - 1) == 0x0d) end--;
+  if (load<u8>(end - 1) == 0x2c) end--;
+  return quotes == 4 && load<u8>(end - 1) == 0x22;
+}
+
 /**
  * @param isExport whether it is in an indented JSON document, where only messages are rows
  * @returns the length of a plain line that every format prints unchanged: ASCII words with single
@@ -192,6 +201,7 @@ export function plainId(line: usize, length: usize, isExport: bool): i32 {
   let first = line;
   while (load<u8>(first) == 0x20) first++;
   if (isExport && (load<u64>(first) != quotedMessage || load<u8>(first, 8) != 0x22)) return -1;
+  if (isExport && !isOneString(first, end)) return -1;
   if (isExport || load<u8>(first) == 0x7b) return isOneRecord(line, end) ? firstId(line, end, true) : -1;
   let visible = 0;
   let changed = i32(load<u8>(line) == 0x20 || load<u8>(end - 1) == 0x20);

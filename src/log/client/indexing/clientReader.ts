@@ -82,10 +82,7 @@ export class ClientReader {
 
   /** Like `read`, for a chunk whose lines are already matched. No bytes may be waiting. */
   readMatched(chunk: PieceBytes, lines: MatchedLines): ClientPiece {
-    const records = this.findRecords(() => chunk.read(0, chunk.length));
-    const length = records?.completeLength ?? chunk.length;
-    const complete = length < chunk.length ? linesBefore(lines, length) : lines;
-    const piece = this.decode({ ...chunk, length }, complete, records, true);
+    const piece = this.decode(chunk, lines, true);
     if (piece.bytes.length < chunk.length)
       this.pending = chunk.read(piece.bytes.length, chunk.length).slice();
     return piece;
@@ -95,33 +92,31 @@ export class ClientReader {
     return this.take(this.pending.length, false);
   }
 
-  private take(most: number, mayWait: boolean): ClientPiece {
-    const records = this.findRecords(() => this.pending.subarray(0, most));
-    const length = mayWait ? (records?.completeLength ?? most) : most;
+  private take(length: number, mayWait: boolean): ClientPiece {
     const bytes = this.pending.subarray(0, length);
     const lines = this.matchers.match(bytes, this.form);
-    const piece = this.decode(bytesInMemory(bytes, this.offset), lines, records, mayWait);
+    const piece = this.decode(bytesInMemory(bytes, this.offset), lines, mayWait);
     // The rest of a split line has the same number.
     if (length > 0 && bytes.at(-1) !== this.lineEnd) this.lineNumber--;
     this.pending = this.pending.subarray(piece.bytes.length);
     return piece;
   }
 
-  private findRecords(bytes: () => Uint8Array): MultilineRecords | undefined {
-    if (this.form.hasRecordLines) return new IndentedRecords(bytes(), this.form, this.stream);
-    return this.form.hasCells ? new CsvRecords(bytes(), this.form.lineEnd) : undefined;
+  private findRecords(bytes: PieceBytes, lines: MatchedLines): MultilineRecords | undefined {
+    const { form } = this;
+    if (form.hasRecordLines) return new IndentedRecords(bytes, lines, form, this.stream);
+    return form.hasCells ? new CsvRecords(bytes.read(0, bytes.length), form.lineEnd) : undefined;
   }
 
   /**
    * Decodes the unmatched lines.
-   * @param mayWait whether to hold back a last line that continues in the next chunk
+   * @param mayWait whether to hold back a last line or record that continues in the next chunk
    */
-  private decode(
-    bytes: PieceBytes,
-    matched: MatchedLines,
-    records: MultilineRecords | undefined,
-    mayWait: boolean,
-  ): ClientPiece {
+  private decode(all: PieceBytes, lines: MatchedLines, mayWait: boolean): ClientPiece {
+    const records = this.findRecords(all, lines);
+    const length = mayWait ? (records?.completeLength ?? all.length) : all.length;
+    const bytes = { ...all, length };
+    const matched = length < all.length ? linesBefore(lines, length) : lines;
     const { decoded, count } = this.decoder.decode(bytes, matched, this.lineNumber, mayWait);
     records?.completeLines?.(matched);
     const rows = buildRecordRows(matched, decoded);

@@ -5,7 +5,7 @@ import { parseMonthName } from '../../time/calendarNames';
 import { parseOffsetMinutes } from '../../time/typedDate';
 import { dayMs, halfYearMs, hourMs, minuteMs } from '../../time/units';
 import { withoutDecoration } from './looksLikeClientLog';
-import { findInRecord, JsonLayout, type JsonRecord } from './jsonLayout';
+import { JsonLayout, RecordTimes } from './jsonLayout';
 import { isJsonLine, timeNames, unwrapRecords, type WrappedRecord } from './wrappedRecords';
 import { isoForm, matchHeaderTime } from './headerTime';
 
@@ -76,10 +76,10 @@ export function createStampReader(
   }
   // A document on one line has many records.
   const layout = new JsonLayout(plain);
-  const firsts = new Map<JsonRecord | undefined, RegExpExecArray>();
-  for (const member of members.toReversed()) firsts.set(layout.recordAt(member.index), member);
+  const times = new RecordTimes(layout);
+  for (const [at, { index }] of members.entries()) times.add(layout.recordAt(index), at);
   return ({ start, text }) =>
-    parseMemberStamp(findInRecord(firsts, layout.recordAt(start)), logClock) ??
+    parseMemberStamp(members[times.find(layout.recordAt(start))], logClock) ??
     readTextStamp(text, logClock);
 }
 

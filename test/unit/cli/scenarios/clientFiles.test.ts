@@ -8,6 +8,7 @@ import { ClientFailures } from '../../../../src/log/client/clientFailures';
 import type { ClientPiece } from '../../../../src/log/client/indexing/clientPiece';
 import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
 import { LineMatchers } from '../../../../src/log/client/indexing/lineMatcher';
+import { detectClientFileForm } from '../../../../src/log/client/indexing/rowTexts';
 import { readClientLog } from '../../../../src/sources/files/clientFile';
 import { openClientFile } from '../../../../src/sources/files/clientPieces';
 import { clientLogLines, clientRecord, containerLines } from '../../../fixtures/clientLines';
@@ -68,6 +69,36 @@ describe('a client log on the disk', () => {
       );
     });
   }
+
+  it('has the same rows from the patterns of indented JSON as from its text @slow', async () => {
+    const lines = containerLines(5);
+    const random = seededRandom(5);
+    const events = Array.from({ length: 4000 }, (_, at) => {
+      const [timestamp, message] = [1772442060000 + at, lines.next().value.trimEnd()];
+      return random.pick([
+        { timestamp, message },
+        { message, tags: [{ a: '}' }], timestamp },
+        { message: 'Signed', timestamp },
+        [
+          { field: '@timestamp', value: new Date(timestamp) },
+          { field: '@message', value: message },
+        ],
+      ]);
+    });
+    // In some records, a bracket follows the message on its line.
+    const json = JSON.stringify({ events }, undefined, 2).replace(/(?<=\d00,\n.*")\n +\}/g, '}');
+    writeFileSync(file, json);
+    const describeRows = (piece: ClientPiece): string[] =>
+      Array.from(piece.kinds, (_, row) => `${piece.timeMs(row)} ${piece.text(row)}`);
+    const rows: string[] = [];
+    const source = openClientFile(file, new LineMatchers(), { workers: 0, partSize: 30_000 });
+    for await (const piece of source!.pieces([])) rows.push(...describeRows(piece));
+    const withoutPatterns = new LineMatchers();
+    withoutPatterns.of(detectClientFileForm(json)).match = () => undefined;
+    const reader = new ClientReader(json, 0, withoutPatterns);
+    assert.deepEqual(rows, [reader.read(Buffer.from(json)), reader.end()].flatMap(describeRows));
+    assert.ok(rows.length >= events.length);
+  });
 
   it('keeps the failures so far if it is truncated while it is read', async () => {
     const later = `${clientRecord({ message: 'Key 5 is odd' })}\n`;

@@ -284,6 +284,16 @@ describe('a JSON record of a client log', () => {
       );
   });
 
+  it('takes the first time within it if it has none of its own', () => {
+    const spans = [1, 5].map(partsAt);
+    const message = 'C_Sign failed with error CKR_KEY_HANDLE_INVALID : 0x00000060';
+    for (const text of bothForms([
+      { message, spans },
+      { message, log4j2: partsAt(7) },
+    ]))
+      assert.deepEqual([...index(text).times], [timeAt(1) * 1000, timeAt(7) * 1000], text);
+  });
+
   it('gets no time from another record, unless it continues a stack trace', () => {
     const records = [
       { message: 'Cfm3LoginHSM returned: 0xa3', time },
