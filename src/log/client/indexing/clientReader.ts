@@ -1,5 +1,6 @@
 import { firstAtLeast } from '../../collections/binarySearch';
 import { appendBytes } from '../../syntax/byteText';
+import { lokiEntry } from '../lines/wrappedRecords';
 import { ClientPiece } from './clientPiece';
 import { CsvRecords } from './csvRecords';
 import { IndentedRecords } from './indentedRecords';
@@ -15,6 +16,8 @@ import { detectClientFileForm, type ClientFileForm } from './rowTexts';
 
 /** A longer line, such as a whole JSON document, is read in parts. A CloudWatch event has at most 1 MB. */
 const maxLineLength = 1 << 21;
+
+const beforeLastJson = new RegExp(String.raw`^.+(?=\{\s*"\w|${lokiEntry})`, 's');
 
 const noBytes = new Uint8Array(0);
 
@@ -145,9 +148,9 @@ function linesBefore(lines: MatchedLines, end: number): MatchedLines {
   return { ...lines, columns: createPieceColumns(count, lines.columns), unmatched };
 }
 
-/** Where to split an overlong line: before its last JSON object or timestamp, or else at its end. */
+/** Where to split an overlong line: before its last JSON record or timestamp, or else at its end. */
 function lastRecordStart(bytes: Uint8Array): number {
   const text = new TextDecoder('latin1').decode(bytes);
-  const before = /^\s*[[{]/.test(text) ? /^.+(?=\{\s*"\w)/s : /^.+(?=\d{4}-\d\d-\d\dT)/s;
+  const before = /^\s*[[{]/.test(text) ? beforeLastJson : /^.+(?=\d{4}-\d\d-\d\dT)/s;
   return before.exec(text)?.[0].length ?? bytes.length;
 }

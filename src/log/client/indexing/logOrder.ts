@@ -32,7 +32,13 @@ class Trend {
     return this.falls > 0 && this.rises === 0;
   }
 
-  add(time: number): void {
+  get isRising(): boolean {
+    return this.rises > 0 && this.falls === 0;
+  }
+
+  /** @param mayJitter whether a small step says nothing */
+  add(time: number, mayJitter: boolean): void {
+    if (mayJitter && Math.abs(time - this.last) < maxJitterMs) return;
     if (time > this.last) this.rises++;
     else if (time < this.last) this.falls++;
     if (this.last - time > this.deepestFallMs) this.deepestFallMs = this.last - time;
@@ -56,6 +62,8 @@ export class LogOrder<Extra = undefined> {
   /** A console sorts by the time beside a line. Threads may print theirs slightly out of that order. */
   private readonly wrapped = new Trend();
   private isSearchResult = false;
+  /** That of the last printed time that was counted. */
+  private thread = NaN;
 
   /** @param take `rows` are the numbers that its rows had in the piece that was added, if they differ */
   constructor(
@@ -96,6 +104,7 @@ export class LogOrder<Extra = undefined> {
     const { falls, rises, deepestFallMs } = this.printed;
     if (this.isReversed || this.isSavedInOrder) return undefined;
     if (this.isFalling) return { sentence: tooLargeMessage(this.limit), isRefusal: false };
+    if (this.isSearchResult && this.wrapped.isRising) return undefined;
     // Each stream of a result may be in order, with a step back to the next.
     if (this.isSearchResult && 2 * falls > rises)
       return { sentence: unsortedResultMessage(), isRefusal: true };
@@ -116,12 +125,13 @@ export class LogOrder<Extra = undefined> {
   private get isSavedInOrder(): boolean {
     const { printed, wrapped } = this;
     const isJitter = printed.rises === 0 && printed.falls * printed.deepestFallMs < maxJitterMs;
-    return isJitter && wrapped.rises > 0 && wrapped.falls === 0;
+    return isJitter && wrapped.isRising;
   }
 
   private addTimes(piece: ClientPiece): void {
     const { printed, wrapped } = this;
-    const { times } = piece.columns;
+    const { times, threads } = piece.columns;
+    const { isSearchResult, hasTimedRecords } = piece.form;
     const { links } = piece.rows;
     let isTimed = false;
     for (let row = 0; row < times.length; row++) {
@@ -133,8 +143,12 @@ export class LogOrder<Extra = undefined> {
       isTimed = true;
       // A time of day that falls far, or past midnight, was put on the next day.
       if ((link & RowLink.inheritsDate) !== 0 && time - printed.last > dayMs / 2) continue;
-      printed.add(time);
-      if (!this.hasRisen) wrapped.add(piece.wrapperTimeMs(row));
+      const thread = threads[row] ?? 0;
+      // A search engine has sorted by times of its own. In a file, one thread may overtake another.
+      const isOvertaken = !hasTimedRecords && time < printed.last && thread !== this.thread;
+      printed.add(time, isSearchResult || isOvertaken);
+      if (printed.last === time) this.thread = thread;
+      if (isSearchResult || !this.hasRisen) wrapped.add(piece.wrapperTimeMs(row), isOvertaken);
     }
   }
 

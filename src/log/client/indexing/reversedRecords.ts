@@ -1,6 +1,6 @@
 /** Turns the pieces of a log that is newest first into those of the same log, oldest first. */
 import { dayMs } from '../../time/units';
-import { lineRoleOf } from '../lineRoles';
+import { isReturnCodeLine, lineRoleOf } from '../lineRoles';
 import { ContextTracker } from '../lines/lineContext';
 import type { ClientPiece } from './clientPiece';
 import { RowLink } from './recordRows';
@@ -14,10 +14,10 @@ interface PieceRun {
 }
 
 /**
- * A stack trace whose lines were shipped one by one is reversed with them. If they have the same time, a sort may
- * also leave them as they were.
+ * A stack trace whose lines were shipped one by one is reversed with them. But a sort may leave the records of one
+ * time as they were: `forward` if those of the SDK show that, `traces` if only stack traces do.
  */
-type TraceOrder = 'reversed' | 'forward' | 'unknown';
+type TieOrder = 'reversed' | 'forward' | 'traces' | 'unknown';
 
 /** Reverses the records, but not the lines within one. What depends on the line above is worked out again. */
 export function* reverseRecords(
@@ -25,7 +25,7 @@ export function* reverseRecords(
 ): Generator<PieceRun & { readonly piece: ClientPiece }> {
   const contexts = new ContextTracker();
   let times: RowTimes | undefined;
-  for (const { index, rows } of listRuns(pieces, findTraceOrder(pieces))) {
+  for (const { index, rows } of listRuns(pieces, findTieOrder(pieces))) {
     const source = pieces[index];
     if (source === undefined || rows.length === 0) continue;
     const piece = source.select(rows, { ...source.form, isNewestFirst: false });
@@ -55,15 +55,14 @@ function findLastDateMs(pieces: readonly ClientPiece[]): number {
 }
 
 /** A record may go on in later pieces. The lines above the first record stay first. */
-function listRuns(pieces: readonly ClientPiece[], traces: TraceOrder): readonly PieceRun[] {
+function listRuns(pieces: readonly ClientPiece[], ties: TieOrder): readonly PieceRun[] {
   const runs: PieceRun[] = [];
   let continued: PieceRun[] = [];
   for (const [index, piece] of [...pieces.entries()].reverse()) {
     let rows: number[] = [];
     let end = piece.length;
     for (let start = end - 1; start >= 0; start--) {
-      const above = start > 0 ? piece.columns.times[start - 1] : lastTimeOf(pieces[index - 1]);
-      if (!beginsRecord(piece, start, traces, above)) continue;
+      if (!beginsRecord(piece, start, ties, start > 0 ? piece : pieces[index - 1])) continue;
       for (let row = start; row < end; row++) rows.push(row);
       end = start;
       if (continued.length === 0) continue;
@@ -77,26 +76,50 @@ function listRuns(pieces: readonly ClientPiece[], traces: TraceOrder): readonly 
   return [...continued.reverse(), ...runs];
 }
 
-function lastTimeOf(piece: ClientPiece | undefined): number | undefined {
-  return piece?.columns.times.at(-1);
-}
-
-/** @param aboveMs the time of the row above */
+/** @param above the piece of the row above */
 function beginsRecord(
   piece: ClientPiece,
   row: number,
-  traces: TraceOrder,
-  aboveMs: number | undefined,
+  ties: TieOrder,
+  above: ClientPiece | undefined,
 ): boolean {
+  const aboveRow = (row || (above?.length ?? 0)) - 1;
   if (piece.hasLink(row, RowLink.sameRecord)) return false;
-  if (traces === 'reversed' || piece.sample(row).kind === 'record') return true;
+  if (ties === 'forward' && piece.wrapperTimeMs(row) === above?.wrapperTimeMs(aboveRow))
+    return false;
+  if (ties === 'reversed' || piece.sample(row).kind === 'record') return true;
   if (!piece.hasOwnTime(row) && !piece.isWrapped(row)) return false;
-  const isTied = Object.is(piece.columns.times[row], aboveMs);
-  return !(traces === 'forward' && isTied && isTraceRow(piece, row));
+  const isTied = Object.is(piece.columns.times[row], above?.columns.times[aboveRow]);
+  return !(ties === 'traces' && isTied && isTraceRow(piece, row));
+}
+
+/** Compares the SDK's records of one thread that were sorted by the same time. A return code follows its cause. */
+function findTieOrder(pieces: readonly ClientPiece[]): TieOrder {
+  let balance = 0;
+  let above: { thread: number; printedMs: number; sortedMs: number; step: number } | undefined;
+  for (const piece of pieces) {
+    const steps = piece.samples.map((line) =>
+      lineRoleOf(line)?.is === 'failure' ? Number(isReturnCodeLine(line)) : NaN,
+    );
+    for (let row = 0; row < piece.length; row++) {
+      if (piece.sample(row).kind !== 'record') continue;
+      const one = {
+        thread: piece.source(row),
+        printedMs: piece.timeMs(row) ?? NaN,
+        sortedMs: piece.wrapperTimeMs(row),
+        step: steps[piece.kinds[row] ?? 0] ?? NaN,
+      };
+      const isTied = one.thread === above?.thread && one.sortedMs === above.sortedMs;
+      if (above !== undefined && isTied && !piece.hasLink(row, RowLink.sameRecord))
+        balance += Math.sign(one.printedMs - above.printedMs || one.step - above.step || 0);
+      above = one;
+    }
+  }
+  return balance > 0 ? 'forward' : findTraceOrder(pieces);
 }
 
 /** Looks on which side of an exception, or of Python's heading, the frames are. */
-function findTraceOrder(pieces: readonly ClientPiece[]): TraceOrder {
+function findTraceOrder(pieces: readonly ClientPiece[]): TieOrder {
   let balance = 0;
   for (const [index, piece] of pieces.entries()) {
     const frames = piece.samples.map(lineRoleOf).map((role) => {
@@ -115,5 +138,5 @@ function findTraceOrder(pieces: readonly ClientPiece[]): TraceOrder {
     }
   }
   if (balance === 0) return 'unknown';
-  return balance > 0 ? 'forward' : 'reversed';
+  return balance > 0 ? 'traces' : 'reversed';
 }

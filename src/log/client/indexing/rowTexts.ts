@@ -18,7 +18,6 @@ import {
   hasCells,
   hasRecordLines,
   hasTimedRecords,
-  hasTimeLines,
   isCsvExport,
   isCsvStructure,
   isIndentedExport,
@@ -58,20 +57,29 @@ export function detectClientFileForm(head: string, nowMs = Date.now()): ClientFi
   const lineEnd = !head.includes('\n') && /\r./.test(head) ? '\r' : '\n';
   const [isExport, isCsv] = [isIndentedExport(head), isCsvExport(head)];
   const clock = inferLogClock(head, nowMs);
+  const hasTimeLines = isExport && hasReadableTimeLine(head, clock);
   return {
     lineEnd,
     isExport,
-    hasTimeLines: isExport && hasTimeLines(head),
+    hasTimeLines,
     hasRecordLines: isExport || (!isCsv && hasRecordLines(head)),
     isCsv,
     hasCells: isCsv || hasCells(head),
-    hasTimedRecords: hasTimedRecords(head) || (isExport && hasTimeLines(head)),
+    hasTimedRecords: hasTimedRecords(head) || hasTimeLines,
     isSearchResult: isSearchResult(head),
     isInOrder: false,
     isNewestFirst: isNewestFirst(head),
     // CloudWatch's CSV is in UTC.
     clock: isCsv ? { ...clock, zoneMs: 0 } : clock,
   };
+}
+
+/** Otherwise a line keeps the time in its own text. */
+function hasReadableTimeLine(head: string, clock: LogClock): boolean {
+  return head.split(/\r\n?|\n/).some((line, at, lines) => {
+    const member = exportedTime(line, lines[at - 1] ?? '');
+    return member !== undefined && !Number.isNaN(readJsonStamp(member, clock)?.timeMs ?? NaN);
+  });
 }
 
 /** The time on a line that is no record of the SDK. In an indented document, it has a line of its own. */

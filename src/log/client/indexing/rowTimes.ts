@@ -2,6 +2,7 @@ import { dayMs } from '../../time/units';
 import { lineRoleOf } from '../lineRoles';
 import { lineShape } from '../lines/errorForms';
 import type { LogClock } from '../lines/lineTimes';
+import { isJsonLine } from '../lines/wrappedRecords';
 import type { ClientPiece } from './clientPiece';
 import { RowLink } from './recordRows';
 
@@ -11,6 +12,8 @@ export class RowTimes {
   private latest: number;
   /** The time of the last row, if the next one can belong to its record. */
   private inheritedTime = NaN;
+  /** Whether that is the time of a JSON or CSV record, in a log whose records have their own. */
+  private isOfWrapper = false;
 
   constructor(private readonly clock: LogClock) {
     this.latest = clock.firstMs;
@@ -28,6 +31,8 @@ export class RowTimes {
       const time = times[row] ?? NaN;
       if (!Number.isNaN(time)) this.latest = time;
       this.inheritedTime = isRecord(row) ? NaN : time;
+      if (piece.form.hasTimedRecords && piece.hasOwnTime(row))
+        this.isOfWrapper = piece.isWrapped(row) || isJsonLine(piece.record(row).text);
     };
     for (let row = nextUndated(times, 0); row < times.length; row = nextUndated(times, row + 1)) {
       const time = times[row] ?? NaN;
@@ -36,7 +41,10 @@ export class RowTimes {
       if (!Number.isNaN(time)) {
         times[row] = this.nearestDay(time);
         piece.addLink(row, RowLink.inheritsDate);
-      } else if (!Number.isNaN(this.inheritedTime) && mayInheritTime(piece, row)) {
+      } else if (
+        !Number.isNaN(this.inheritedTime) &&
+        (!this.isOfWrapper || continuesRecord(piece, row))
+      ) {
         times[row] = this.inheritedTime;
         piece.addLink(row, RowLink.inheritsTime);
       }
@@ -52,9 +60,9 @@ export class RowTimes {
   }
 }
 
-/** Where records have times, one without any gets none from another, unless it continues a stack trace. */
-function mayInheritTime(piece: ClientPiece, row: number): boolean {
-  if (!piece.form.hasTimedRecords || piece.hasLink(row, RowLink.sameRecord)) return true;
+/** A record without a time gets none from another, unless it continues a stack trace. */
+function continuesRecord(piece: ClientPiece, row: number): boolean {
+  if (piece.hasLink(row, RowLink.sameRecord)) return true;
   return !piece.isWrapped(row) || isTraceRow(piece, row);
 }
 

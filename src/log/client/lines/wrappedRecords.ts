@@ -33,14 +33,17 @@ export interface WrappedRecord extends PrintedRecord {
   readonly hasCopy?: boolean;
 }
 
+/** A time in nanoseconds and a line, as Loki lists them. */
+export const lokiEntry = String.raw`\["\d{19}", ?"`;
 /** A JSON record, or one member of an indented JSON document. */
-const jsonStart = /^[\s[,]*(?:\{\s*)?"[^"]{1,64}"\s*:/;
+const jsonStart = new RegExp(String.raw`^[\s[,]*(?:\{\s*)?"[^"]{1,64}"\s*:|^${lokiEntry}`);
 /** A string member, possibly truncated. Logs Insights uses field and value pairs instead. */
 const jsonMember =
   /"([\w@.-]{1,64})"\s*(?:,\s*"value"\s*)?:\s*"(?!@message",)([^"\\]*(?:\\.[^"\\]*)*)/g;
 /** The members in which container runtimes, CloudWatch Logs and journalctl store a line. */
 const messageName = /^(?:log|@?message|MESSAGE)$/;
 const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?\w{1,12}/gi;
+const levelWord = /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=/;
 /** Any string, with the colon after a name. */
 const jsonString = /"([^"\\]*(?:\\.[^"\\]*)*)"(\s*:)?/g;
 /** A row of a CSV file from the CloudWatch console or from Kibana begins with its time. */
@@ -106,7 +109,7 @@ function splitMessage({ text, start, end }: WrappedRecord): readonly WrappedReco
 
 /**
  * The lines of a shipper's JSON record after a prefix, such as the time in an export to S3. An application may log JSON
- * too, so only a container's `log` or a copied line shows that it is a wrapper.
+ * too, so only a container's `log` or a copied line shows that it is a wrapper, and only after a prefix without a level.
  */
 function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   const at = /\}\]?\s*$/.test(line.slice(-8)) ? line.search(/\{ ?"/) : -1;
@@ -114,10 +117,12 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   // Padding keeps the columns.
   const json = line.slice(at).padStart(line.length);
   const records = unwrapMessages(json, findJsonMessages(json));
-  const isWrapper = records.some(({ hasCopy }) => hasCopy) || /"log": ?"/.test(json);
-  if (records.length === 0 || !isWrapper) return undefined;
+  const isContainer = /"log": ?"/.test(json) && !/"(?:msg|message|level|error)":/.test(json);
+  if (records.length === 0 || !(isContainer || records.some(({ hasCopy }) => hasCopy)))
+    return undefined;
   const prefix = line.slice(0, at);
-  return looksLikeClientLog(prefix) || isErrorText(prefix) ? undefined : records;
+  const isOwn = levelWord.test(prefix) || looksLikeClientLog(prefix) || isErrorText(prefix);
+  return isOwn ? undefined : records;
 }
 
 /** Whether a container runtime has split a line, so that it continues in the next. */
@@ -153,7 +158,8 @@ function findJsonMessages(line: string): readonly WrappedRecord[] {
     if (!isMessageMember(name, escaped, isWholeMsg)) continue;
     messages.push(readJsonString(escaped, jsonMember.lastIndex));
   }
-  const found = messages.length === 0 && isSearchResult(line) ? findListedLines(line) : messages;
+  const isListed = messages.length === 0 && (isSearchResult(line) || /^\["\d{19}"/.test(line));
+  const found = isListed ? findListedLines(line) : messages;
   if (found.length < 2) return found;
   const layout = new JsonLayout(line);
   const records = found.map(({ start }) => layout.recordAt(start));
@@ -276,11 +282,19 @@ const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|_raw|timeUnixNano)" ?: 
 /** A string that has a line of its own, because it is in an array. */
 const listedString = /^\s*"[^"\\]*(?:\\.[^"\\]*)*",?\s*$/;
 
+/** The name of any other member that has words, and so may be a message. Logs Insights calls all its fields `value`. */
+const wordsName = new RegExp(
+  String.raw`^(\s*)"(?!(?:value|logStreamName|${timeNames})")[^"]{1,64}"(?= ?: {0,2}"(?=[^"]* )[^"]*\p{L}{3})`,
+  'iu',
+);
+/** The name is what makes such a line an error. */
+const errorMember = /^\s*"(?:err|error|exception)" ?: {0,2}"[^"]/;
+
 /** Whether a text begins as indented JSON from CloudWatch Logs, Logs Insights, the journal or another store of logs. */
 export function isIndentedExport(head: string): boolean {
   if (!exportStart.test(head)) return false;
   if (/"(?:events|logEvents|ingestionTime|@message)"/.test(head)) return true;
-  const hasRecords = isSearchResult(head) || hasTimeLines(head) || hasRecordLines(head);
+  const hasRecords = isSearchResult(head) || timeLine.test(head) || hasRecordLines(head);
   // An application may begin its log with a document, and the CloudHSM CLI answers with one.
   return hasRecords && !/^[^\s[\]{}]|"error_code": ?\d/m.test(head);
 }
@@ -293,7 +307,8 @@ export function hasRecordLines(head: string): boolean {
 /** Whether a text is JSON or CSV whose records have times of their own, even in a form that is not read. */
 export function hasTimedRecords(head: string): boolean {
   return (
-    isCsvExport(head) || /"(?:[\w@.]{0,32}(?:time|date)\w{0,32}|ts|@t)" ?: {0,2}"?\d{4}/i.test(head)
+    isCsvExport(head) ||
+    /"(?:[\w@.]{0,32}(?:time|date)\w{0,32}|ts|@t)" ?: {0,2}"?(?:\d{10}|\d{4}[-/.]\d)/i.test(head)
   );
 }
 
@@ -303,7 +318,15 @@ export function exportedLine(line: string, previous: string): string {
   if (listedString.test(line)) return isListedLine(line.trim()) ? exportedMessage(line) : '';
   if (/^\s*(?:[[\]{},]+|\d+,?)\s*$/.test(line)) return '';
   if (!/^\s*"[^"]*" ?:/.test(line) || findJsonMessages(line).length > 0) return line;
+  if (errorMember.test(line)) return line;
+  if (isUnnamedMessage(line)) return exportedMessage(line);
   return looksLikeClientLog(line) || findClientMessage(line) !== undefined ? line : '';
+}
+
+/** Whether a line of an indented export is a message under a name that is not known. */
+function isUnnamedMessage(line: string): boolean {
+  if (!wordsName.test(line) || errorMember.test(line)) return false;
+  return findJsonMessages(line).length === 0 && !isAnswerJson(line);
 }
 
 /** A line of an indented export as a member, if it has the time of an event. */
@@ -312,16 +335,10 @@ export function exportedTime(line: string, previous: string): string | undefined
   return timeLine.test(line) ? line : undefined;
 }
 
-/** Whether an indented export has the times of its events, on lines of their own. */
-export function hasTimeLines(head: string): boolean {
-  return timeLine.test(head) || /"field": *"@timestamp"/.test(head);
-}
-
 /** Like `exportedLine`, for a line known to hold a message. */
 export function exportedMessage(line: string): string {
-  return listedString.test(line)
-    ? `"message":${line}`
-    : line.replace(/^(\s*)"value"/, '$1"message"');
+  if (listedString.test(line)) return `"message":${line}`;
+  return line.replace(isUnnamedMessage(line) ? wordsName : /^(\s*)"value"/, '$1"message"');
 }
 
 /** Logs Insights prints the name of a field on one line and its value on the next, and so is a string in an array. */
@@ -329,6 +346,7 @@ export function dependsOnNeighbour(line: string): boolean {
   return (
     /"(?:@message|@timestamp|log)",/.test(line) ||
     listedString.test(line) ||
+    isUnnamedMessage(line) ||
     (line.includes('"value"') && !looksLikeClientLog(line))
   );
 }

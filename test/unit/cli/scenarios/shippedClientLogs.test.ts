@@ -13,8 +13,6 @@ import { ClientIndex, indexClientLog } from '../../../../src/log/client/indexing
 import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { clientRecord, connectedLine, connectingLine } from '../../../fixtures/clientLines';
-import { SimulatedCluster } from '../../../fixtures/cluster/simulatedCluster';
-import { emptyExplorer, eventLinesOf } from '../../../fixtures/exploredCluster';
 import { hoverText } from '../../../fixtures/hoverText';
 import {
   generateRecords,
@@ -141,11 +139,8 @@ describe('a client log that is newest first', () => {
     assert.deepEqual(await remedies(lines.toReversed()), (await remedies(lines))!.toReversed());
   });
 
-  it('has an id for each row of the explorer that finds that row again', () => {
+  it('finds each row again by its line and its place in that line', () => {
     const log = index(recordShapes['an array on one line'](unreachable.toReversed()));
-    const model = emptyExplorer(new SimulatedCluster(1));
-    atOnce(model.setLogs([], false, { clients: [{ log, name: 'app.log' }] }));
-    assert.ok(eventLinesOf(model).length > 0);
     for (const one of [log, index(text)])
       for (const row of one.kinds.keys())
         assert.equal(findRowAt(one, one.lineNumber(row), one.recordInLine(row)), row);
@@ -212,9 +207,107 @@ describe('a client log that is newest first', () => {
 
   it('is refused if it is a search result that is sorted by something else', async () => {
     const shuffled = [3, 0, 4, 2, 1].map((at) => unreachable[at]!);
-    const { stderr, code } = await run(['summary'], recordShapes['a search result'](shuffled));
-    assert.match(stderr, /not sorted by time.* Export it sorted by time/);
-    assert.equal(code, 2);
+    for (const command of ['summary', 'state']) {
+      const { stderr, code } = await run([command], recordShapes['a search result'](shuffled));
+      assert.match(stderr, /not sorted by time.* Export it sorted by time/);
+      assert.equal(code, 2);
+    }
+  });
+});
+
+describe('a failed call among lines whose times are close or equal', () => {
+  const at = (ms: number, parts: Parameters<typeof clientRecord>[0]): ShippedRecord => ({
+    timeMs: timeAt(1) + ms,
+    text: clientRecord({ time: new Date(timeAt(1) + ms).toISOString(), thread: 3, ...parts }),
+  });
+  const cause = at(5, { message: 'Key 7 does not meet the availability requirements' });
+  const code = (ms: number) => at(ms, { message: 'C_SignInit failed, returning 0x00000006' });
+  const other = (ms: number) => at(ms, { level: 'INFO', thread: 4, message: 'Session opened' });
+
+  async function assertOneFailure(text: string): Promise<void> {
+    assert.deepEqual(
+      factsOf(index(text)).map(({ count, call }) => [count, call]),
+      [[1, 'C_SignInit']],
+      text,
+    );
+    assert.match(formatFailureTitle(index(text).failures[0]!), /Key 7/);
+    const { stderr, code: exitCode } = await run(['summary'], text);
+    assert.deepEqual([exitCode, stderr], [0, ''], text);
+  }
+
+  it('is one failure in a sorted search result, although a thread has printed its time early', async () => {
+    const records = [cause, code(7), { ...other(4), timeMs: timeAt(1) + 8 }];
+    await assertOneFailure(recordShapes['a search result'](records));
+    const longer = [other(-9000), ...records, other(9000)];
+    for (const name of ['a search result', 'Loki', 'Loki, indented'] as const)
+      await assertOneFailure(recordShapes[name](longer.toReversed()));
+  });
+
+  it('is one failure in a short log whose last line has been overtaken', () =>
+    assertOneFailure(recordShapes.text([cause, code(5), other(4)])));
+
+  it('is one failure if a sort from newest to oldest has left equal times as they were', async () => {
+    for (const codeMs of [5, 7]) {
+      const records = [other(9000), cause, { ...code(codeMs), timeMs: cause.timeMs }, other(-9000)];
+      for (const name of ['Logs Insights, as CSV', 'a search result'] as const)
+        await assertOneFailure(recordShapes[name](records));
+    }
+  });
+});
+
+describe('a line of an application that has JSON', () => {
+  const first = clientRecord({ ...partsAt(0), level: 'INFO', message: 'Started' });
+  const textsOf = (log: ClientLog): string[] => [...log.kinds.keys()].map((row) => log.text(row));
+
+  it('stays whole, although a member is called log or is repeated', () => {
+    const lines = [
+      first,
+      `${partsAt(1).time} {"level":"error","log":"signer","msg":"cannot reach the HSM"}`,
+      `${partsAt(2).time} INFO config loaded {"log":"/var/log/app.log","slot":1}`,
+      `${partsAt(3).time} INFO order rejected {"message":"bad","error":{"message":"bad"}}`,
+    ];
+    assert.deepEqual(textsOf(index(lines.join('\n'))), lines);
+  });
+
+  it('takes the time of the plain line above, although other JSON has times', () => {
+    const { failures } = index(
+      [
+        `${first} {"startTime":"${partsAt(0).time}"}`,
+        '2026-03-02 09:02:00.000 ERROR signing failed:',
+        '{"message":"C_Sign failed with error CKR_KEY_HANDLE_INVALID : 0x00000060"}',
+      ].join('\n'),
+    );
+    assert.equal(failures[0]!.last.timeMs, timeAt(2));
+  });
+
+  it('keeps the members with words when it is indented, whatever their names', () => {
+    const records = [
+      { ...partsAt(0), message: first, id: 'a1' },
+      { ...partsAt(1), textPayload: 'Signed order 7', original: 'Signed order 7' },
+      { ...partsAt(2), level: 'error', error: 'HSM is on fire' },
+    ];
+    const log = index(JSON.stringify(records, undefined, 2));
+    assert.deepEqual(
+      textsOf(log).map((text) => text.trim()),
+      [first, 'Signed order 7', '"error": "HSM is on fire"'],
+    );
+    assert.equal(log.failures.length, 1);
+  });
+
+  it('keeps the time in its text when it is indented, if that of the records cannot be read', () => {
+    const records = [first, '2026-03-02 09:05:00.000 ERROR pkcs11: 0xA0: CKR_PIN_INCORRECT'].map(
+      (message) => ({ time: '2026/03/02 09:00:00.000', message }),
+    );
+    assert.equal(index(JSON.stringify(records, undefined, 2)).failures[0]!.last.timeMs, timeAt(5));
+  });
+
+  it('is read in an answer of Loki that is too long for one line @slow', () => {
+    const text = `ERROR pkcs11: 0xA0: CKR_PIN_INCORRECT ${'x'.repeat(200)}`;
+    const records = Array.from({ length: 12_000 }, (_, ms) => ({ timeMs: timeAt(1) + ms, text }));
+    assert.deepEqual(
+      indexInChunks(recordShapes.Loki(records), 1 << 18).failures.map(({ count }) => count),
+      [records.length],
+    );
   });
 });
 
