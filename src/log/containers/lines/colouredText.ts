@@ -1,5 +1,6 @@
 import {
   contentStart,
+  findLine,
   lineEnd,
   newFieldLine,
   readFieldLine,
@@ -110,8 +111,12 @@ function isColouredJson(text: string): boolean {
   return new ContainerHead(text.replace(terminalCodes, '')).isJson;
 }
 
+/** Ignores lines within a user name: removing every code for their sake would turn one name into another. */
 function hasColouredLines(text: string): boolean {
-  return text.split('\n').some(isColouredLine);
+  const isOfTool = (_: string, start: number, end: number): boolean =>
+    isColouredLine(text.slice(start, end)) &&
+    !(isInUserName(text, start) && isInUserName(text, text.indexOf('\u001b', start)));
+  return findLine(text, isOfTool) !== undefined;
 }
 
 /** Whether a line has colour codes outside free-text values. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { auditLog, loginOf } from '../../../../extension/auditTexts';
 import { colourings, colourJson, grepMatch } from '../../../../fixtures/containers/changedForms';
 import { readBytes } from '../../../../fixtures/containers/readBytes';
 import { recordForms } from '../../../../fixtures/containers/recordForms';
@@ -58,6 +59,19 @@ describe('a log that a tool has coloured', () => {
       const { container, records } = readBytes(log.replace(name, typed) + log);
       assert.equal(container, 'raw');
       assert.ok(records.some(({ message }) => message.includes(typed)));
+    }
+  });
+
+  it('is detected from the line after a user name, even if that is indented', () => {
+    const text = log.replace(/^(User Type\s*: )(\w+)/gm, `  $1${grepMatch('$2')}`);
+    assert.equal(readBytes(text).container, 'coloured');
+  });
+
+  it('is not detected for a user name that imitates a coloured line, so other names keep their codes', () => {
+    const names = ['\nOpcode:\u001b[1mx\u001b[m', '\u001b[1madmin\u001b[m'];
+    for (const before of [0, 60]) {
+      const logins = [...Array<string>(before).fill('alice'), ...names].map((one) => loginOf(one));
+      assert.equal(readBytes(auditLog(...logins)).records.at(-1)?.message, logins.at(-1));
     }
   });
 });
