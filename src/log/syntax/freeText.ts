@@ -6,12 +6,23 @@ const maxNameLength = 128;
 
 /**
  * A name and its label. It may hold line ends and labels, so it ends only at the last type that can be its
- * own, or where the text is cut off.
+ * own, or where the text is cut off. Each kind is searched apart, because one may seem to end in the other.
  */
-const userName = new RegExp(
-  String.raw`((?:Target )?User) Name[ \t]*:(?:[^]{0,${maxNameLength}}(?=(?<!Target )\1 Type[ \t]*:)|[^]{0,${maxNameLength}}$|[^\r\n]*)`,
-  'g',
+const userNames = ['Target User', '(?<!Target )User'].map(
+  (user) =>
+    new RegExp(
+      String.raw`${user} Name[ \t]*:(?:[^]{0,${maxNameLength}}(?=${user} Type[ \t]*:)|[^]{0,${maxNameLength}}$|[^\r\n]*)`,
+      'g',
+    ),
 );
+
+/** Ordered by their starts. They may overlap. */
+function findUserNames(text: string): readonly { start: number; end: number }[] {
+  return userNames
+    .flatMap((pattern) => [...text.matchAll(pattern)])
+    .map(({ 0: name, index }) => ({ start: index, end: index + name.length }))
+    .sort((one, other) => one.start - other.start);
+}
 
 const textLabels = labelPattern(fieldLabels.filter(({ form }) => form === 'text'));
 /** An event that has lost its line ends has the next label on the same line. */
@@ -25,7 +36,13 @@ const textField = new RegExp(
  * log in chooses the name, so only the rest shows what a tool has done to the log.
  */
 export function withoutFreeText(head: string): string {
-  const rest = head.replace(userName, '');
+  let rest = '';
+  let from = 0;
+  for (const { start, end } of findUserNames(head)) {
+    if (start > from) rest += head.slice(from, start);
+    from = Math.max(from, end);
+  }
+  rest += head.slice(from);
   if (!rest.includes('\u001b')) return rest;
   return rest.replace(textField, (field) => field.replace(terminalCodes, ''));
 }
@@ -34,9 +51,9 @@ export function withoutFreeText(head: string): string {
 export const nameContextLength = 2 * maxNameLength;
 
 export function isInUserName(text: string, offset: number): boolean {
-  const start = Math.max(0, offset - nameContextLength);
-  const around = text.slice(start, offset + nameContextLength);
-  return [...around.matchAll(userName)].some(
-    ({ 0: name, index }) => start + index <= offset && offset < start + index + name.length,
+  const from = Math.max(0, offset - nameContextLength);
+  const around = text.slice(from, offset + nameContextLength);
+  return findUserNames(around).some(
+    ({ start, end }) => from + start <= offset && offset < from + end,
   );
 }

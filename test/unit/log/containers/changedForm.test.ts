@@ -119,6 +119,18 @@ describe('a text that can be read in place', () => {
     });
   }
 
+  it('may have a user and a target whose names imitate each other’s labels', () => {
+    const coloured = '\nTime:\u001b[1m\u001b[m';
+    for (const [user, target] of [
+      ['bob', `User Type:${coloured}`],
+      ['bob', 'User Type:\thsm-aaaaaaaaaaa\n'],
+      [`${coloured}Target User Name:`, 'bob'],
+    ] as const) {
+      const event = `${loginOf(user)}\nTarget User Name : ${target}\nTarget User Type : CN_CRYPTO_USER (1)`;
+      assert.equal(detectChangedLog(AuditLog.of(auditLog(event, event, log))), undefined, event);
+    }
+  });
+
   it('is recognised at once, although a value has thousands of colour codes', () => {
     const value = '\u001b[1m'.repeat(15_000);
     const start = process.cpuUsage();
