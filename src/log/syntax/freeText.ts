@@ -1,4 +1,5 @@
-import { terminalCodes } from '../text/printable';
+import { foundByGrep, terminalCodes } from '../text/printable';
+import { isEventStart, lineEnd } from './fieldLine';
 import { fieldLabels, labelPattern } from './labels';
 
 /** Several times the longest user name, and less than the distance to the next event's. */
@@ -56,4 +57,14 @@ export function isInUserName(text: string, offset: number): boolean {
   return findUserNames(around).some(
     ({ start, end }) => from + start <= offset && offset < from + end,
   );
+}
+
+/** Removes the colours of `grep` from an event, except in its user names. */
+export function withoutGrepColours(event: string): string {
+  if (!event.includes('\u001b')) return event;
+  const plain = event.replace(foundByGrep, (match, word: string, at: number) =>
+    isInUserName(event, at) ? match : word,
+  );
+  // An event without a time may be the rest of a name.
+  return isEventStart(plain, 0, lineEnd(plain, 0)) ? plain : event;
 }

@@ -75,6 +75,9 @@ export const terminalCodes = /\u001b(?:\[[\d;?]{0,16}[A-Za-z]|\([0AB])/g; // oxl
 // oxlint-disable-next-line no-control-regex -- the escape character
 const colours = /(?:\u001b|\\{1,4}u001[bB])(?:\[[\d;?]*[A-Za-z]|\([0AB])/g;
 
+/** A match highlighted by `grep --color`. */
+export const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // oxlint-disable-line no-control-regex -- ESC is intended
+
 export function withoutColours(text: string): string {
   return text.includes('\u001b') || text.includes('\\u001') ? text.replace(colours, '') : text;
 }

@@ -7,7 +7,7 @@ import {
   visitLines,
 } from '../../syntax/fieldLine';
 import { isInUserName } from '../../syntax/freeText';
-import { terminalCodes } from '../../text/printable';
+import { foundByGrep, terminalCodes } from '../../text/printable';
 import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';
 import { findLabelInLine } from './repeatedPrefix';
@@ -16,9 +16,6 @@ import { Stripper, unwrapWithStripper, type Remove } from './stripper';
 /** Text between a colour code and its reset. The lookahead tries only a line's first code, which avoids quadratic time. */
 const colouredSpan =
   /(?<![^\n])(?=([^\n]*?\u001b\[[\d;]{1,16}m))\1[^\n]*\u001b\[(?:0{0,2}|[234]9|2[2-9])m/; // oxlint-disable-line no-control-regex -- ESC is intended
-
-/** A match highlighted by `grep --color`. */
-const foundByGrep = /\u001b\[[\d;]{1,16}m\u001b\[K([^\u001b\n]+)\u001b\[m\u001b\[K/g; // oxlint-disable-line no-control-regex -- ESC is intended
 
 /** A grep pattern matches only a few distinct words in names. */
 const maxWords = 16;

@@ -1,5 +1,6 @@
 import { fromBase64 } from '../../text/base64';
 import { contentStart, skipBlanks } from '../../syntax/fieldLine';
+import { withoutGrepColours } from '../../syntax/freeText';
 import { splitSegments } from '../../syntax/segments';
 import type { ContainerSink, ReaderOptions } from '../unwrapper';
 import type { SourceLocation } from '../sourceLocation';
@@ -59,11 +60,13 @@ export class RecordOutput {
 
   event(
     kind: 'audit' | 'certificate',
-    message: string,
+    text: string,
     location: SourceLocation | undefined,
     origin: RecordOrigin,
   ): void {
     this.markEmitted(location);
+    // Colours may begin after the head, from which the container was detected.
+    const message = withoutGrepColours(text);
     const { stream = this.options.stream, cluster = this.options.cluster, isGuess } = origin;
     const event = { kind, message, stream, cluster, source: location, record: this.record++ };
     this.sink.event(isGuess ? { ...event, isGuess } : event);

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
 import { unwrapDocument } from '../../../../src/answers/input/unwrappedText';
+import { headLength } from '../../../../src/log/containers/containers';
 import { auditLog, loginOf, someTimeUsecs } from '../../../extension/auditTexts';
 import { grepMatch } from '../../../fixtures/containers/changedForms';
+import { readBytes } from '../../../fixtures/containers/readBytes';
+import { recordForms } from '../../../fixtures/containers/recordForms';
+import { textForms } from '../../../fixtures/containers/textForms';
 import { runCommand } from '../../cli/fakeIo';
 
 const login = (name: string, sequence: number): string =>
@@ -55,5 +59,38 @@ describe('a raw log whose first colour code follows its head', () => {
   it('is decoded from the text of an editor', () => {
     const { log } = unwrapDocument(colourLate(small, 'CN_LOGIN'))!;
     assert.equal(log.eventText(small.length - 1), small.at(-1));
+  });
+});
+
+describe('a log in another form whose first colour code follows its head', () => {
+  const titles = [
+    'aws logs tail --format detailed',
+    'Logs Insights results as CSV',
+    'aws logs filter-log-events --output table',
+    'syslog',
+  ];
+  const store = (messages: readonly string[]) =>
+    messages.map((message, at) => ({ message, stream: 'hsm-aaaaaaaaaaa', timestamp: 1.7e12 + at }));
+  const formOf = (title: string) =>
+    [...textForms, ...recordForms].find((form) => form.title === title)!;
+  const readMessages = (text: string) => readBytes(text).records.map(({ message }) => message);
+
+  for (const title of titles) {
+    it(`has the events of the plain log: ${title}`, () => {
+      const text = formOf(title).write(store(loginsOf(400))) as string;
+      const coloured = text.replace(/CN_LOGIN/g, (word, at: number) =>
+        at > headLength ? grepMatch(word) : word,
+      );
+      assert.notEqual(coloured, text);
+      assert.deepEqual(readMessages(coloured), readMessages(text));
+    });
+  }
+
+  it('keeps the codes in a user name', () => {
+    for (const name of [grepMatch('admin'), `\nOpcode:${grepMatch('admin')}`]) {
+      const events = store([...loginsOf(300), login(name, 300)]);
+      const text = formOf('aws logs filter-log-events').write(events) as string;
+      assert.ok(readMessages(text).at(-1)?.includes(grepMatch('admin')), name);
+    }
   });
 });
