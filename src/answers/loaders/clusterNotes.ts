@@ -44,6 +44,7 @@ export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNot
     );
   } else if (state?.way === 'live') notes.push(plainNote(liveCost()));
   if (state?.unasked !== undefined) notes.push(warningNote(state.unasked));
+  if (state?.tooBusy !== undefined) notes.push(warningNote(state.tooBusy));
   if (state?.isSampled === true) {
     notes.push(
       warningNote(

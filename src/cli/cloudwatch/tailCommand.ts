@@ -153,8 +153,9 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
 
 /** Reports changes of the tail's state on standard error. */
 function reportChange(io: Io, reported: TailState | undefined, state: TailState): void {
-  const { isSampled, reason, trouble, unasked, way } = state;
+  const { isSampled, reason, tooBusy, trouble, unasked, way } = state;
   if (unasked !== undefined && unasked !== reported?.unasked) printNote(io, unasked);
+  if (tooBusy !== undefined && reported?.tooBusy === undefined) printNote(io, tooBusy);
   if (way !== reported?.way) {
     if (way === 'live') {
       printNote(io, l10n.t('Live Tail: events come as CloudWatch gets them. {0}', liveCost()));

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { firstAtLeast } from '../../log/collections/binarySearch';
 import { hourMs, minuteMs } from '../../log/time/units';
 import { eventKey } from '../model/knownEvents';
 import type { StoredEvent } from '../model/logGroup';
@@ -7,18 +9,25 @@ export const maxDelayMs = hourMs;
 /** How far back each kind of look for late events goes, in ms. */
 const lookBackMs = { minute: minuteMs, hour: maxDelayMs } as const;
 export type LookBack = keyof typeof lookBackMs;
-/** Events to remember. A stream with more per hour gets a shorter look-back. */
-const maxKnown = 50_000;
+/** Events to remember, at about 40 bytes each. A stream with more per hour gets a shorter look-back. */
+const defaultMaxKnown = 500_000;
+/** Events to know before the tail stops reading those that predate it, which delays its start. */
+const maxLearned = 50_000;
 /** The events that were seen last are remembered regardless of age, to deduplicate very late live events. */
 const minKnown = 2000;
 /** Interval between sweeps, in ms of log time. */
 const sweepEveryMs = 15_000;
 
-interface Known {
-  readonly timestamp: number;
-  count: number;
-  /** Not yet emitted: it predates the tail, or arrived late and may still be sent live. */
-  isLearned?: boolean;
+const spanMs = 1000;
+
+/** The known events of one `spanMs`, in columns that are sorted by hash. */
+interface Span {
+  readonly hashes: number[];
+  /** Negative if not yet emitted: the event predates the tail, or arrived late and may still be sent live. */
+  readonly counts: number[];
+  /** How often the read with the number `reading` has had each event. */
+  readonly occurrences: number[];
+  reading: number;
 }
 
 /**
@@ -30,13 +39,17 @@ export class SeenEvents {
   private confirmed: number;
   /** The read position at the previous look of each kind (Unix ms). Events may have arrived late ever since. */
   private readonly lookedAtMs = { minute: Infinity, hour: Infinity };
-  private readonly known = new Map<string, Known>();
-  /** Occurrences of each event in the current read. */
-  private occurrences = new Map<string, number>();
+  /** By start time (Unix ms). The span that grew last comes last. */
+  private readonly spans = new Map<number, Span>();
+  private size = 0;
+  private reading = 0;
   private sweptAt = -Infinity;
 
   /** @param sinceMs the start time, in Unix ms */
-  constructor(private sinceMs: number) {
+  constructor(
+    private sinceMs: number,
+    private readonly maxKnown = defaultMaxKnown,
+  ) {
     this.confirmed = sinceMs;
   }
 
@@ -73,7 +86,7 @@ export class SeenEvents {
 
   /** Call before each pass over the pages. */
   beginReading(): void {
-    this.occurrences = new Map();
+    this.reading++;
   }
 
   /**
@@ -95,13 +108,9 @@ export class SeenEvents {
    * @returns whether there is room for more
    */
   learn(events: readonly StoredEvent[], fromMs: number): boolean {
-    for (const event of events) {
-      if (!this.isFresh(event)) continue;
-      const known = this.known.get(eventKey(event));
-      if (known?.count === 1) known.isLearned = true;
-    }
+    for (const event of events) this.isFresh(event, true);
     this.sinceMs = Math.min(this.sinceMs, fromMs);
-    return this.known.size < maxKnown;
+    return this.size < maxLearned;
   }
 
   /**
@@ -109,41 +118,65 @@ export class SeenEvents {
    * ago.
    */
   isNewLive(event: StoredEvent): boolean {
-    const key = eventKey(event);
-    const known = this.known.get(key);
-    if (known !== undefined && known.isLearned !== true) return false;
-    this.known.set(key, { timestamp: event.timestamp, count: known?.count ?? 1 });
+    const [{ counts }, at] = this.findOrAdd(event);
+    const count = counts[at] ?? 0;
+    if (count <= 0) counts[at] = Math.max(1, -count);
+    return count <= 0;
+  }
+
+  private isFresh(event: StoredEvent, isLearning = false): boolean {
+    const [span, at] = this.findOrAdd(event);
+    const { counts, occurrences } = span;
+    if (span.reading !== this.reading) occurrences.fill(0);
+    span.reading = this.reading;
+    const occurrence = (occurrences[at] ?? 0) + 1;
+    occurrences[at] = occurrence;
+    const count = counts[at] ?? 0;
+    if (occurrence <= Math.abs(count)) return false;
+    counts[at] = isLearning && count <= 0 ? -occurrence : occurrence;
     return true;
   }
 
-  private isFresh(event: StoredEvent): boolean {
-    const key = eventKey(event);
-    const occurrence = (this.occurrences.get(key) ?? 0) + 1;
-    this.occurrences.set(key, occurrence);
-    const known = this.known.get(key);
-    if (known === undefined) this.known.set(key, { timestamp: event.timestamp, count: occurrence });
-    else if (occurrence <= known.count) return false;
-    else known.count = occurrence;
-    return true;
+  /** An event's span, and its index there. A new event has a count of 0. */
+  private findOrAdd(event: StoredEvent): readonly [Span, number] {
+    const { spans, reading } = this;
+    const startMs = Math.floor(event.timestamp / spanMs) * spanMs;
+    const span = spans.get(startMs) ?? { hashes: [], counts: [], occurrences: [], reading };
+    // Log text is untrusted, so nobody must be able to give two events the same hash.
+    const hash = createHash('sha256').update(eventKey(event)).digest().readUIntBE(0, 6);
+    const at = firstAtLeast(span.hashes, hash);
+    if (span.hashes[at] !== hash) {
+      span.hashes.splice(at, 0, hash);
+      span.counts.splice(at, 0, 0);
+      span.occurrences.splice(at, 0, 0);
+      this.size++;
+      spans.delete(startMs);
+      spans.set(startMs, span);
+    }
+    return [span, at];
   }
 
   /** If too many events are remembered, the time (Unix ms) before which they should be forgotten. */
   findExcessEndMs(): number | undefined {
-    const { known } = this;
-    if (known.size <= maxKnown * 1.2) return undefined;
-    const times = Float64Array.from(known.values(), ({ timestamp }) => timestamp).sort();
-    return Math.min(times[known.size - maxKnown] ?? 0, this.confirmed);
+    let { size } = this;
+    if (size <= this.maxKnown * 1.2) return undefined;
+    for (const [startMs, { hashes }] of [...this.spans].sort(([one], [other]) => one - other)) {
+      size -= hashes.length;
+      if (size < this.maxKnown) return Math.min(startMs, this.confirmed);
+    }
+    return undefined;
   }
 
-  /** Forgets the events before a time (Unix ms). No later look finds a late event among them. */
+  /** Forgets the spans before a time (Unix ms). No later look finds a late event among them. */
   forgetBefore(endMs: number): void {
-    let candidates = this.known.size - minKnown;
-    for (const [key, { timestamp }] of this.known) {
-      if (candidates-- <= 0) return;
-      if (timestamp >= endMs) continue;
-      this.known.delete(key);
-      this.occurrences.delete(key);
-      this.sinceMs = Math.max(this.sinceMs, timestamp + 1);
+    let candidates = this.size - minKnown;
+    for (const [startMs, { hashes }] of this.spans) {
+      candidates -= hashes.length;
+      if (candidates < 0) return;
+      if (startMs + spanMs > endMs) continue;
+      this.spans.delete(startMs);
+      this.size -= hashes.length;
+      this.sinceMs = Math.max(this.sinceMs, startMs + spanMs);
     }
   }
 

@@ -41,6 +41,8 @@ export interface TailState {
   readonly isSampled: boolean;
   /** A warning about the streams that are not being read, if any. */
   readonly unasked?: string | undefined;
+  /** A warning that late events may be missing. It stays once it is set. */
+  readonly tooBusy?: string;
 }
 
 interface TailReadOptions extends TailPassOptions {
@@ -280,7 +282,7 @@ class Tail {
     const { source, signal } = this.options;
     const due = which === 'all' ? await this.streams.findDue(isThorough) : this.streams.unsettled;
     const toMs = this.streams.endMs;
-    this.reportUnasked();
+    this.reportWarnings();
     const isBacklog = this.backlog !== undefined;
     const readable = due.filter((stream) => !this.streams.isSuspended(stream));
     const open = readable.map((stream) => ({
@@ -292,7 +294,7 @@ class Tail {
       for (let next = open.shift(); next !== undefined; next = open.shift()) {
         const events = await this.nextPage(next.stream, next.pages, next.isQuiet);
         this.recordSuccess();
-        this.reportUnasked();
+        this.reportWarnings();
         if (events !== undefined) {
           open.push(next);
           yield* this.emitOrHold(this.applyQuery(events));
@@ -327,9 +329,11 @@ class Tail {
     return undefined;
   }
 
-  private reportUnasked(): void {
+  private reportWarnings(): void {
     const { unasked } = this.streams;
     if (unasked !== this.state.unasked) this.updateState({ unasked });
+    const tooBusy = this.state.tooBusy ?? this.streams.tooBusy;
+    if (tooBusy !== undefined && this.state.tooBusy === undefined) this.updateState({ tooBusy });
   }
 
   private reportCurrent(): void {

@@ -77,14 +77,17 @@ export class TailedStream {
   preloaded: readonly StoredEvent[] | undefined;
   /** The time of the newest event in any page, in Unix ms. */
   lastMs = 0;
+  /** Whether it had so many events that a part of the last hour was left out of the looks for late ones. */
+  isTooBusy = false;
 
   /** @param beginMs returns the start time in Unix ms, corrected for any known clock skew */
   constructor(
     readonly stream: StreamName,
     private readonly beginMs: () => number,
     private readonly clock: Clock,
+    maxKnown?: number,
   ) {
-    this.seen = new SeenEvents(beginMs());
+    this.seen = new SeenEvents(beginMs(), maxKnown);
     const soon = clock.nowMs() + lookBackEveryMs;
     this.lookBackDueMs = { minute: soon, hour: soon };
   }
@@ -149,7 +152,8 @@ export class TailedStream {
       this.endPass(pass, source.clockAhead);
     }
     if (pass.state === 'startMoved') yield* this.pages(source, signal, options);
-    else if (this.startup !== 'done') await this.recordEarlierEvents(pagesOf);
+    else if (this.startup !== 'done')
+      await this.recordEarlierEvents(pagesOf, pass.begunMs + (source.clockAhead ?? 0));
   }
 
   /**
@@ -177,7 +181,9 @@ export class TailedStream {
       }
     }
     // What the pass has yet to read would be emitted twice.
-    seen.forgetBefore(Math.min(excessEndMs, reachedMs));
+    const endMs = Math.min(excessEndMs, reachedMs);
+    seen.forgetBefore(endMs);
+    this.isTooBusy ||= endMs > pass.begunMs + clockAheadMs - maxDelayMs;
   }
 
   /** Uses up the prefetched events, if there are any, in place of requests. */
@@ -224,8 +230,11 @@ export class TailedStream {
     if (lookBack !== undefined) this.lookBackDueMs.minute = begunMs + lookBackEveryMs;
   }
 
-  /** Records the events that predate the tail. Any found in that period afterwards are late. */
-  private async recordEarlierEvents(pagesOf: PagesOf): Promise<void> {
+  /**
+   * Records the events that predate the tail. Any found in that period afterwards are late.
+   * @param nowMs by the service's clock, in Unix ms
+   */
+  private async recordEarlierEvents(pagesOf: PagesOf, nowMs: number): Promise<void> {
     const { seen } = this;
     const range = { from: Math.min(seen.startMs, seen.resumeAtMs - maxDelayMs), to: seen.startMs };
     seen.beginReading();
@@ -233,7 +242,9 @@ export class TailedStream {
       for await (const { events, next } of pagesOf('older', range)) {
         // The next page may have more events from the oldest millisecond.
         const start = next === undefined ? range.from : (events[0]?.timestamp ?? range.to) + 1;
-        if (!seen.learn(events, start)) break;
+        if (seen.learn(events, start)) continue;
+        this.isTooBusy ||= start > Math.max(range.from, nowMs - maxDelayMs);
+        break;
       }
     }
     this.startup = 'done';

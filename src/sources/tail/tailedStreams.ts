@@ -25,6 +25,8 @@ export interface TailScope {
   readonly sinceMs: (nowMs: number) => number;
   /** Likewise the end time, exclusive. By default there is none. */
   readonly untilMs?: (nowMs: number) => number;
+  /** How many events of each stream to remember, if not the default. */
+  readonly maxKnown?: number;
   readonly clock: Clock;
   readonly signal: AbortSignal;
 }
@@ -60,6 +62,17 @@ export class TailedStreams {
   get unasked(): string | undefined {
     const notes = Array.from(this.suspended.values(), ({ note }) => note);
     return notes.length === 0 ? this.idleNote : notes.concat(this.idleNote ?? []).join(' ');
+  }
+
+  /** A warning if a stream has had too many events to look for late ones in the whole last hour. */
+  get tooBusy(): string | undefined {
+    for (const { isTooBusy } of this.streams.values()) {
+      if (!isTooBusy) continue;
+      return l10n.t(
+        'This log is too busy to check the whole last hour for late events, so some may be missing. To be sure, read it again later.',
+      );
+    }
+    return undefined;
   }
 
   get hasSuspended(): boolean {
@@ -142,11 +155,17 @@ export class TailedStreams {
    * @param earlier how long before the tail's start a new one begins, in ms
    */
   getOrCreate(name: string, earlier = 0): TailedStream {
-    const { cluster, clock } = this.scope;
+    const { cluster, clock, maxKnown } = this.scope;
     return getOrAdd(
       this.streams,
       name,
-      () => new TailedStream({ cluster, name }, () => Math.max(0, this.begin - earlier), clock),
+      () =>
+        new TailedStream(
+          { cluster, name },
+          () => Math.max(0, this.begin - earlier),
+          clock,
+          maxKnown,
+        ),
     );
   }
 

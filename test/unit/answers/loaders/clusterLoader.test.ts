@@ -356,6 +356,7 @@ describe('the notes on a tail', () => {
       { state: { ...live, isSampled: true } },
       /Above 500 events/,
     ],
+    ['that late events may be missing', { state: { ...live, tooBusy: 'Too busy.' } }, /Too busy/],
     ['late events', { state: live, late: { count: 2, lastMs: 0 } }, /2 events arrived late.*1970/],
   ] as const) {
     it(`mention ${what}`, () => {

@@ -37,9 +37,11 @@ describe('the tail command', () => {
     args: readonly string[],
     steps: Readonly<Record<string, () => void>>,
     options: EndpointOptions = {},
+    prepare?: () => void,
   ): Promise<{ readonly lines: readonly string[]; readonly stderr: string }> {
     endpoint = await startEndpoint({ region: 'eu-central-1', ...options });
     write('ann', 5000);
+    prepare?.();
     const parsed = parseCommandLine(
       [
         ...['tail', group, ...args],
@@ -87,6 +89,20 @@ describe('the tail command', () => {
       ],
     );
     assert.match(stderr, /^cloudhsm-logs: Live Tail: .* AWS charges for each minute/m);
+  });
+
+  it('says once that a log is too busy to find every late event @slow', async () => {
+    const flood = (): void => {
+      const first = Date.now() - 30 * minuteMs;
+      const events = Array.from({ length: 70_000 }, (_, at) => ({
+        timestamp: first + at,
+        message: 'x',
+      }));
+      endpoint.store.seed(group, 'hsm-a', events);
+    };
+    const steps = { ann: () => write('bob'), bob: nothing };
+    const { stderr } = await runTail(['--format', 'raw'], steps, {}, flood);
+    assert.equal(stderr.match(/too busy to check the whole last hour/g)?.length, 1);
   });
 
   for (const [option, term] of [

@@ -12,10 +12,13 @@ describe('a tail that looks back for late events', () => {
   let source: LiveSource;
   /** When the last hour of `hsm-a` was requested, in seconds since the start. */
   let hourLooks: number[];
+  /** The warning that late events may be missing. */
+  let tooBusy: string | undefined;
   beforeEach(() => {
     clock = new VirtualClock(nowMs);
     source = new LiveSource(clock);
     hourLooks = [];
+    tooBusy = undefined;
     const read = source.read.bind(source);
     source.read = (stream, options) => {
       const isHour = options.direction === 'newer' && options.range!.from < nowMs - 30 * minuteMs;
@@ -53,6 +56,7 @@ describe('a tail that looks back for late events', () => {
       sinceMs: () => nowMs,
       whyNotLive: () => 'Not asked for.',
       interval: () => 10_000,
+      onState: (state) => (tooBusy = state.tooBusy),
       ...options,
     })) {
       for (const { event: one } of events) received.push([one.message, clock.nowMs() - nowMs]);
@@ -99,7 +103,9 @@ describe('a tail that looks back for late events', () => {
     assert.deepEqual(texts.sort(), ['late', ...times.map((at) => `new ${at}`)].sort());
   });
 
-  describe('in a flood of more events than it remembers @slow', () => {
+  describe('in a flood @slow', () => {
+    const maxKnown = 50_000;
+
     /** Stores 70,000 events within two minutes, and returns their texts. */
     function flood(fromMs: number): readonly string[] {
       const events = Array.from({ length: 70_000 }, (_, at) =>
@@ -117,13 +123,24 @@ describe('a tail that looks back for late events', () => {
       ['polling', 'Not asked for.'],
       ['a session that leaves events out', undefined],
     ] as const) {
-      it(`finds a late event that came before the flood, and repeats none, with ${way}`, async () => {
+      it(`finds a late event that comes after the flood, and repeats none, with ${way}`, async () => {
+        fill(1800, 3000);
+        source.sessions = [() => ({ sent: [], sampled: true })];
+        const texts = flood(5000);
+        addAfter(3 * minuteMs, () => event(nowMs + 10_000, 'late'));
+        const received = await runTail(7 * minuteMs, { whyNotLive: () => whyNotLive });
+        assert.deepEqual(textsOf(received).sort(), ['late', ...texts].sort());
+        assert.equal(tooBusy, undefined);
+      });
+
+      it(`finds one that came before more events than it remembers, and warns, with ${way}`, async () => {
         fill(1800, 3000);
         source.sessions = [() => ({ sent: [], sampled: true })];
         addAfter(50_000, () => event(clock.nowMs() - 5 * minuteMs, 'late'));
         const texts = flood(55_000);
-        const received = await runTail(7 * minuteMs, { whyNotLive: () => whyNotLive });
+        const received = await runTail(7 * minuteMs, { whyNotLive: () => whyNotLive, maxKnown });
         assert.deepEqual(textsOf(received).sort(), ['late', ...texts].sort());
+        assert.match(tooBusy ?? '', /late events, so some may be missing/);
       });
     }
 
@@ -136,7 +153,7 @@ describe('a tail that looks back for late events', () => {
       source.streamsByName.set('hsm-a', stream);
       const fresh = [event(nowMs - 5 * minuteMs, 'late'), ...repeat(50_000, 'new', (at) => at)];
       void clock.sleep(55_000).then(() => stream.add(fresh));
-      const texts = textsOf(await runTail(2 * minuteMs));
+      const texts = textsOf(await runTail(2 * minuteMs, { maxKnown }));
       assert.deepEqual(
         texts.filter((text) => !text.startsWith('new')),
         ['late'],
@@ -147,9 +164,22 @@ describe('a tail that looks back for late events', () => {
       const events = Array.from({ length: 90_000 }, (_, at) => event(nowMs - 1 - at, `old ${at}`));
       const stream = new MemorySource(events, 3000);
       source.streamsByName.set('hsm-a', stream);
-      const received = await runTail(5000, { sinceMs: () => nowMs - 2 * minuteMs });
+      const received = await runTail(5000, { sinceMs: () => nowMs - 2 * minuteMs, maxKnown });
       assert.equal(received.length, 90_000);
       assert.ok(stream.requestCount <= 33, `${stream.requestCount} requests`);
+    });
+
+    it('does not warn of a backlog that is over an hour old', async () => {
+      const events = Array.from({ length: 90_000 }, (_, at) => event(nowMs - 2 * hourMs - at, 'a'));
+      source.streamsByName.set('hsm-a', new MemorySource(events, 10_000));
+      const received = await runTail(5000, { sinceMs: () => nowMs - 3 * hourMs, maxKnown });
+      assert.deepEqual([received.length, tooBusy], [90_000, undefined]);
+    });
+
+    it('warns if it does not read the whole hour before its start', async () => {
+      fill(70_000);
+      assert.deepEqual(await runTail(5000), []);
+      assert.notEqual(tooBusy, undefined);
     });
   });
 

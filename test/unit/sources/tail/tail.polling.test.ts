@@ -244,6 +244,7 @@ describe('a tail by polling', () => {
       cluster,
       streams: ['hsm-a'],
       sinceMs: () => nowMs,
+      maxKnown: 50_000,
       clock,
       signal,
     })) {
@@ -261,6 +262,6 @@ describe('a tail by polling', () => {
     // The look-back window is already full at the first measurement.
     const growth = heaps.at(-1)! - heaps[0]!;
     assert.ok(heaps.length >= 4);
-    assert.ok(growth < 15e6, `${Math.round(growth / 1e6)} MB more`);
+    assert.ok(growth < 4e6, `${Math.round(growth / 1e6)} MB more`);
   });
 });
