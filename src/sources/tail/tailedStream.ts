@@ -137,7 +137,9 @@ export class TailedStream {
         this.lastMs = Math.max(this.lastMs, events.at(-1)?.timestamp ?? 0);
         const fresh = sortStoredEvents(seen.takeNew(events, clock.nowMs() + clockAhead));
         const hasBacklog = options.isBacklog === true && this.lastMs < pass.begunMs + clockAhead;
-        if (catchingUp.isDone(events, fresh.length, clockAhead) && !hasBacklog)
+        // A late event must not end the look, as more may follow it.
+        const isLookingBack = (events.at(-1)?.timestamp ?? 0) < seen.resumeAtMs;
+        if (catchingUp.isDone(events, fresh.length, clockAhead) && !hasBacklog && !isLookingBack)
           pass.state = 'caughtUp';
         yield fresh.map((event) => this.toTailedEvent(event, this.readUntil));
         yield* this.forgetExcess(pagesOf, pass, events, clockAhead);

@@ -183,6 +183,18 @@ describe('a tail that looks back for late events', () => {
     });
   });
 
+  it('does not end a look at the last hour at a short page with a late event', async () => {
+    const startMs = nowMs - 50 * minuteMs;
+    const burst = Array.from({ length: 1800 }, (_, at) => event(startMs + at, `old ${at}`));
+    const stream = new MemorySource(burst, 100);
+    stream.beforePage = () => clock.sleep(200);
+    source.streamsByName.set('hsm-a', stream);
+    addAfter(8000, () => event(nowMs, 'new'));
+    addAfter(15_000, () => event(startMs + 150, 'late'));
+    addAfter(15_000, () => event(startMs + 1500, 'late too'));
+    assert.deepEqual(textsOf(await runTail(minuteMs)), ['new', 'late', 'late too']);
+  });
+
   it('reads the last hour once more at its end time', async () => {
     fill(1800);
     addAfter(50_000, () => event(nowMs - 50 * minuteMs, 'late'));
