@@ -10,6 +10,7 @@ import {
   printedUserId,
   type CommandSender,
 } from './senders';
+import { copyDelayUsecs } from './tables/copies';
 import type { HsmGap, Hsm } from './tables/hsms';
 import type { ConnectionSession } from './tables/connections';
 import type { ReplayBoot } from './replay/replayEvent';
@@ -230,20 +231,29 @@ export class ClusterRecord {
     if (printedUserId(fields) !== undefined) return undefined;
     const named = [original, ...copies].filter((copy) => this.nameAt(copy) !== undefined);
     if (new Set(named.map((copy) => this.nameAt(copy))).size !== 1) return undefined;
-    return this.mayBeLocalHandle(key, this.usecsOf(original)) ? undefined : named[0];
+    return named.find((copy) => !this.mayBeLocalHandle(key, this.usecsOf(original), copy));
   }
 
   /**
-   * Whether the log shows a key's creation but not that it is persistent, or its handle was given out while another
-   * HSM's key still had it. Each HSM numbers its session keys on its own.
+   * Whether a deletion may be that of a session key, or its handle was given out while another HSM's key still had it.
+   * Each HSM numbers its session keys on its own.
    */
-  private mayBeLocalHandle(handle: ExactNumber, timeUsecs: number): boolean {
-    const { kind, created, marks } = this.keys.withHandleAt(handle, timeUsecs) ?? {};
+  private mayBeLocalHandle(handle: ExactNumber, timeUsecs: number, deletion: EventRef): boolean {
+    const { kind, created, marks, ended } = this.keys.withHandleAt(handle, timeUsecs) ?? {};
+    if (created !== undefined && kind !== 'token') return true;
+    // A key that the log does not show is older than the login, unless events are missing.
+    const isShown = kind === 'token' && (ended?.timeUsecs ?? Infinity) > timeUsecs - copyDelayUsecs;
+    if (!isShown && !this.isLoggedSinceLogin(deletion)) return true;
     if (created === undefined) return false;
-    if (kind !== 'token') return true;
     const earlier = this.keys.withHandleAt(handle, created.timeUsecs - 1);
     if (earlier?.ended?.event !== created.event) return false;
     return earlier.marks.every(({ hsm }) => hsm !== marks?.[0]?.hsm);
+  }
+
+  /** Whether an event's HSM has logged its login, and every event since. */
+  private isLoggedSinceLogin(event: EventRef): boolean {
+    const { fields, boot } = this.eventAt(logOf(event), rowOf(event));
+    return boot?.isUnbrokenSince(findHsmLogin(fields, boot), fields.sequence) === true;
   }
 
   private nameAt(event: EventRef): string | undefined {

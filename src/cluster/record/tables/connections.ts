@@ -173,6 +173,13 @@ export class BootConnections {
     return { boot: this, connection, number: 2 * at + (hsmLogin === none ? 1 : 0), isOver };
   }
 
+  /** Whether the log has an HSM login's own event, and no gap from there to a sequence number. */
+  isUnbrokenSince(hsmLogin: number, sequence: number): boolean {
+    const { gaps, hsmLogins } = this;
+    if (hsmLogin === none || Number.isNaN(hsmLogins.event.at(hsmLogin))) return false;
+    return gaps.indexAt(sequence) === gaps.indexAt(hsmLogins.from.at(hsmLogin));
+  }
+
   /**
    * Whether a gap between the login and an event could hide another login. A logout that names the
    * user rules that out, but only back to the last gap before it.

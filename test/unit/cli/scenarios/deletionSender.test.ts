@@ -61,8 +61,9 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
     assert.match(JSON.stringify(senders[1]), /bob/);
   });
 
-  it('has a sender that only a later logout reveals', async () => {
-    const lines = ['0 a 9.1 BACKUP_BEGIN', '1 a 1.1 -', ...deletions, '200 a 1.1 LOGOUT bob'];
+  it('has a sender that only a later logout reveals, if the key is persistent', async () => {
+    const copied = '50 a 9.1 EXTRACT_MASKED_OBJECT_USER 7';
+    const lines = ['0 a 1.1 -', copied, ...deletions, '200 a 1.1 LOGOUT bob'];
     assert.deepEqual(await listDeleters(lines), ['bob']);
   });
 
@@ -94,6 +95,17 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
       '50 a 1.1 GENERATE_KEY 7',
       unnamed,
       named,
+    ],
+    'both may have deleted session keys from before their logs': [
+      '0 a 1.1 -',
+      ...deletions,
+      '200 a 1.1 LOGOUT bob',
+    ],
+    'a gap in the log of the later HSM may hide the creation of a session key': [
+      login,
+      '50 a 1.1 -',
+      ...deletions,
+      '200 a 1.1 LOGOUT bob',
     ],
     'it prints the id of an unknown user': [login, gap, `${unnamed} | User id : 9`, named],
   })) {
