@@ -17,7 +17,7 @@ import { detectClientFileForm, type ClientFileForm } from './rowTexts';
 /** A longer line, such as a whole JSON document, is read in parts. A CloudWatch event has at most 1 MB. */
 const maxLineLength = 1 << 21;
 
-const beforeLastJson = new RegExp(String.raw`^.+(?=\{\s*"\w|${lokiEntry})`, 's');
+const beforeLastLokiEntry = new RegExp(`^.+(?=${lokiEntry})`, 's');
 
 const noBytes = new Uint8Array(0);
 
@@ -151,6 +151,6 @@ function linesBefore(lines: MatchedLines, end: number): MatchedLines {
 /** Where to split an overlong line: before its last JSON record or timestamp, or else at its end. */
 function lastRecordStart(bytes: Uint8Array): number {
   const text = new TextDecoder('latin1').decode(bytes);
-  const before = /^\s*[[{]/.test(text) ? beforeLastJson : /^.+(?=\d{4}-\d\d-\d\dT)/s;
-  return before.exec(text)?.[0].length ?? bytes.length;
+  const before = /^\s*[[{]/.test(text) ? /^.+(?=\{\s*"\w)/s : /^.+(?=\d{4}-\d\d-\d\dT)/s;
+  return (beforeLastLokiEntry.exec(text) ?? before.exec(text))?.[0].length ?? bytes.length;
 }

@@ -13,6 +13,7 @@ interface LineSyntax {
 
 /** In an indented document, a plain line is one string member. See `plainId` in assembly/plainLines.ts. */
 const plainMember: LineSyntax = { brackets: [], mayNameField: false };
+const oneByte = new TextDecoder('latin1');
 const syntaxOfPatterns = new WeakMap<LinePattern, LineSyntax | undefined>();
 
 /** @param readText returns the lines, with one character for each byte */
@@ -72,5 +73,3 @@ export function findRecordLine(bytes: Uint8Array): number {
   }
   return start;
 }
-
-const oneByte = new TextDecoder('latin1');

@@ -64,6 +64,8 @@ export class LogOrder<Extra = undefined> {
   private isSearchResult = false;
   /** That of the last printed time that was counted. */
   private thread = NaN;
+  /** Whether a thread's time has fallen between two records that were sorted by the same time. */
+  private hasReversedTie = false;
 
   /** @param take `rows` are the numbers that its rows had in the piece that was added, if they differ */
   constructor(
@@ -104,7 +106,7 @@ export class LogOrder<Extra = undefined> {
     const { falls, rises, deepestFallMs } = this.printed;
     if (this.isReversed || this.isSavedInOrder) return undefined;
     if (this.isFalling) return { sentence: tooLargeMessage(this.limit), isRefusal: false };
-    if (this.isSearchResult && this.wrapped.isRising) return undefined;
+    if (this.isSearchResult && this.wrapped.isRising && !this.hasReversedTie) return undefined;
     // Each stream of a result may be in order, with a step back to the next.
     if (this.isSearchResult && 2 * falls > rises)
       return { sentence: unsortedResultMessage(), isRefusal: true };
@@ -144,11 +146,16 @@ export class LogOrder<Extra = undefined> {
       // A time of day that falls far, or past midnight, was put on the next day.
       if ((link & RowLink.inheritsDate) !== 0 && time - printed.last > dayMs / 2) continue;
       const thread = threads[row] ?? 0;
-      // A search engine has sorted by times of its own. In a file, one thread may overtake another.
-      const isOvertaken = !hasTimedRecords && time < printed.last && thread !== this.thread;
-      printed.add(time, isSearchResult || isOvertaken);
+      const isOtherThread = thread !== this.thread;
+      const hasFallen = time < printed.last;
+      // In a file, one thread may overtake another. A search engine has sorted by times of its own.
+      const isOvertaken = isOtherThread && hasFallen && !hasTimedRecords;
+      printed.add(time, isOvertaken || (isOtherThread && isSearchResult));
       if (printed.last === time) this.thread = thread;
-      if (isSearchResult || !this.hasRisen) wrapped.add(piece.wrapperTimeMs(row), isOvertaken);
+      if (this.hasRisen && !isSearchResult) continue;
+      const wrapperMs = piece.wrapperTimeMs(row);
+      this.hasReversedTie ||= hasFallen && !isOtherThread && wrapperMs === wrapped.last;
+      wrapped.add(wrapperMs, isOvertaken);
     }
   }
 

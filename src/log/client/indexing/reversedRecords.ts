@@ -19,6 +19,9 @@ interface PieceRun {
  */
 type TieOrder = 'reversed' | 'forward' | 'traces' | 'unknown';
 
+/** A cause this close below a return code is taken for its own. */
+const maxCauseMs = 1000;
+
 /** Reverses the records, but not the lines within one. What depends on the line above is worked out again. */
 export function* reverseRecords(
   pieces: readonly ClientPiece[],
@@ -97,6 +100,7 @@ function beginsRecord(
 function findTieOrder(pieces: readonly ClientPiece[]): TieOrder {
   let balance = 0;
   let above: { thread: number; printedMs: number; sortedMs: number; step: number } | undefined;
+  let hasCodeVoted = false;
   for (const piece of pieces) {
     const steps = piece.samples.map((line) =>
       lineRoleOf(line)?.is === 'failure' ? Number(isReturnCodeLine(line)) : NaN,
@@ -109,9 +113,14 @@ function findTieOrder(pieces: readonly ClientPiece[]): TieOrder {
         sortedMs: piece.wrapperTimeMs(row),
         step: steps[piece.kinds[row] ?? 0] ?? NaN,
       };
-      const isTied = one.thread === above?.thread && one.sortedMs === above.sortedMs;
-      if (above !== undefined && isTied && !piece.hasLink(row, RowLink.sameRecord))
-        balance += Math.sign(one.printedMs - above.printedMs || one.step - above.step || 0);
+      const isNext = one.thread === above?.thread && !piece.hasLink(row, RowLink.sameRecord);
+      const laterMs = one.printedMs - (above?.printedMs ?? NaN);
+      const step = one.step - (above?.step ?? NaN) || 0;
+      const isTied = isNext && one.sortedMs === above?.sortedMs;
+      if (isTied) balance += Math.sign(laterMs || step);
+      // The code above has its cause here, and only shared its time with a retry.
+      else if (isNext && hasCodeVoted && step < 0 && -laterMs < maxCauseMs) balance--;
+      hasCodeVoted = isTied && laterMs === 0 && step > 0;
       above = one;
     }
   }

@@ -11,8 +11,8 @@ export interface JsonBracket {
 /** Logs Insights and OpenTelemetry write the members of a record as an array of such objects. */
 const namedValue = /\{\s*"(?:field|key)"\s*:\s*"[^"]{0,256}"\s*,\s*"value"/y;
 
-/** Follows a name that is no id, which ends in a digit or has two in a row. PowerShell puts two spaces after a colon. */
-const fieldValue = /(?<=(?<!\d|\d\d[\w-]{1,64})" ?: {0,2})/y;
+/** Follows a name that is no id, which ends in a digit, has two in a row or is hexadecimal. PowerShell puts two spaces after a colon. */
+const fieldValue = /(?<=(?<!\d|\d\d[\w-]{1,64}|"[\da-f-]{8,64})" ?: {0,2})/y;
 
 /** Skips to the next bracket that is not in a string. */
 const nextBracket = /(?:[^"[\]{}]+|"[^"\\\n]*(?:\\.[^"\\\n]*)*"?){0,256}([[\]{}]?)/y;

@@ -12,7 +12,7 @@ import { findClientMessage } from '../reference/messages';
 import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
 import { isErrorText } from './errorForms';
-import { matchHeaderTime } from './headerTime';
+import { matchHeaderTime, stripHeaderTime } from './headerTime';
 import { JsonLayout } from './jsonLayout';
 import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
 
@@ -35,6 +35,7 @@ export interface WrappedRecord extends PrintedRecord {
 
 /** A time in nanoseconds and a line, as Loki lists them. */
 export const lokiEntry = String.raw`\["\d{19}", ?"`;
+const lokiStart = new RegExp(`^${lokiEntry}`);
 /** A JSON record, or one member of an indented JSON document. */
 const jsonStart = new RegExp(String.raw`^[\s[,]*(?:\{\s*)?"[^"]{1,64}"\s*:|^${lokiEntry}`);
 /** A string member, possibly truncated. Logs Insights uses field and value pairs instead. */
@@ -43,6 +44,7 @@ const jsonMember =
 /** The members in which container runtimes, CloudWatch Logs and journalctl store a line. */
 const messageName = /^(?:log|@?message|MESSAGE)$/;
 const levelMember = /"(?:level|levelname|severity|log\.level|@l)": ?"?\w{1,12}/gi;
+const runtimeMember = /"(?:stream|source)": ?"std|"kubernetes":/;
 const levelWord = /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=/;
 /** Any string, with the colon after a name. */
 const jsonString = /"([^"\\]*(?:\\.[^"\\]*)*)"(\s*:)?/g;
@@ -117,7 +119,9 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   // Padding keeps the columns.
   const json = line.slice(at).padStart(line.length);
   const records = unwrapMessages(json, findJsonMessages(json));
-  const isContainer = /"log": ?"/.test(json) && !/"(?:msg|message|level|error)":/.test(json);
+  const isContainer =
+    /"log": ?"/.test(json) &&
+    (runtimeMember.test(json) || !/"(?:msg|message|level|error)":/.test(json));
   if (records.length === 0 || !(isContainer || records.some(({ hasCopy }) => hasCopy)))
     return undefined;
   const prefix = line.slice(0, at);
@@ -158,7 +162,7 @@ function findJsonMessages(line: string): readonly WrappedRecord[] {
     if (!isMessageMember(name, escaped, isWholeMsg)) continue;
     messages.push(readJsonString(escaped, jsonMember.lastIndex));
   }
-  const isListed = messages.length === 0 && (isSearchResult(line) || /^\["\d{19}"/.test(line));
+  const isListed = messages.length === 0 && (isSearchResult(line) || lokiStart.test(line));
   const found = isListed ? findListedLines(line) : messages;
   if (found.length < 2) return found;
   const layout = new JsonLayout(line);
@@ -282,13 +286,13 @@ const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|_raw|timeUnixNano)" ?: 
 /** A string that has a line of its own, because it is in an array. */
 const listedString = /^\s*"[^"\\]*(?:\\.[^"\\]*)*",?\s*$/;
 
-/** The name of any other member that has words, and so may be a message. Logs Insights calls all its fields `value`. */
-const wordsName = new RegExp(
-  String.raw`^(\s*)"(?!(?:value|logStreamName|${timeNames})")[^"]{1,64}"(?= ?: {0,2}"(?=[^"]* )[^"]*\p{L}{3})`,
-  'iu',
-);
-/** The name is what makes such a line an error. */
-const errorMember = /^\s*"(?:err|error|exception)" ?: {0,2}"[^"]/;
+/** The line above a message in the results of Logs Insights. */
+const messageField = /(?:"@message"|(?:^|"field" ?: {0,2})"log"),$/;
+/** A member on a line of its own: its indentation, its name and the start of its text. */
+const stringMember = /^(\s*)"([^"]{1,64})"(?= ?: {0,2}"([^"]*))/;
+/** Where other loggers and stores keep a line. The rest of a record, such as a command line or a header, may be secret. */
+const otherMessageName =
+  /^(?:(?:short_|full_|localized|rendered|error)?message|text|textPayload|body|stringValue|line|_raw|event|@mt?)$/i;
 
 /** Whether a text begins as indented JSON from CloudWatch Logs, Logs Insights, the journal or another store of logs. */
 export function isIndentedExport(head: string): boolean {
@@ -314,19 +318,26 @@ export function hasTimedRecords(head: string): boolean {
 
 /** A line of an indented export, ready for `unwrapRecords`; empty if it has only brackets, times or ids. */
 export function exportedLine(line: string, previous: string): string {
-  if (/"(?:@message|log)",$/.test(previous.slice(-16).trimEnd())) return exportedMessage(line);
+  if (messageField.test(previous.trim().slice(-32))) return exportedMessage(line);
   if (listedString.test(line)) return isListedLine(line.trim()) ? exportedMessage(line) : '';
-  if (/^\s*(?:[[\]{},]+|\d+,?)\s*$/.test(line)) return '';
+  if (/^[\s[\]{},]*$|^\s*\d+,?\s*$/.test(line)) return '';
   if (!/^\s*"[^"]*" ?:/.test(line) || findJsonMessages(line).length > 0) return line;
-  if (errorMember.test(line)) return line;
-  if (isUnnamedMessage(line)) return exportedMessage(line);
+  if (isErrorMember(line)) return line;
+  if (isOtherMessage(line)) return exportedMessage(line);
   return looksLikeClientLog(line) || findClientMessage(line) !== undefined ? line : '';
 }
 
-/** Whether a line of an indented export is a message under a name that is not known. */
-function isUnnamedMessage(line: string): boolean {
-  if (!wordsName.test(line) || errorMember.test(line)) return false;
-  return findJsonMessages(line).length === 0 && !isAnswerJson(line);
+/** Whether a line is a member that only its name makes an error, so that it stays whole. */
+export function isErrorMember(line: string): boolean {
+  return /^\s*"(?:err|error|exception)" ?: {0,2}"[^"]/.test(line);
+}
+
+/** Whether a line of an indented export is a message that `unwrapRecords` would not find. */
+function isOtherMessage(line: string): boolean {
+  const [, , name = '', text = ''] = stringMember.exec(line) ?? [];
+  if (name === 'value' || !text.includes(' ')) return false;
+  const isMessage = otherMessageName.test(name) || stripHeaderTime(text) !== text;
+  return isMessage && /\p{L}{4}/u.test(text) && findJsonMessages(line).length === 0;
 }
 
 /** A line of an indented export as a member, if it has the time of an event. */
@@ -338,7 +349,7 @@ export function exportedTime(line: string, previous: string): string | undefined
 /** Like `exportedLine`, for a line known to hold a message. */
 export function exportedMessage(line: string): string {
   if (listedString.test(line)) return `"message":${line}`;
-  return line.replace(isUnnamedMessage(line) ? wordsName : /^(\s*)"value"/, '$1"message"');
+  return line.replace(isOtherMessage(line) ? stringMember : /^(\s*)"value"/, '$1"message"');
 }
 
 /** Logs Insights prints the name of a field on one line and its value on the next, and so is a string in an array. */
@@ -346,7 +357,7 @@ export function dependsOnNeighbour(line: string): boolean {
   return (
     /"(?:@message|@timestamp|log)",/.test(line) ||
     listedString.test(line) ||
-    isUnnamedMessage(line) ||
+    isOtherMessage(line) ||
     (line.includes('"value"') && !looksLikeClientLog(line))
   );
 }

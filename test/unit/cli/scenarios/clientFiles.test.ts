@@ -9,6 +9,9 @@ import type { ClientPiece } from '../../../../src/log/client/indexing/clientPiec
 import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
 import { LineMatchers } from '../../../../src/log/client/indexing/lineMatcher';
 import { detectClientFileForm } from '../../../../src/log/client/indexing/rowTexts';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { MemoryBytes } from '../../../../src/log/scan/logBytes';
+import { createClientJob } from '../../../../src/sources/files/clientParts';
 import { readClientLog } from '../../../../src/sources/files/clientFile';
 import { openClientFile } from '../../../../src/sources/files/clientPieces';
 import { clientLogLines, clientRecord, containerLines } from '../../../fixtures/clientLines';
@@ -98,6 +101,19 @@ describe('a client log on the disk', () => {
     const reader = new ClientReader(json, 0, withoutPatterns);
     assert.deepEqual(rows, [reader.read(Buffer.from(json)), reader.end()].flatMap(describeRows));
     assert.ok(rows.length >= events.length);
+  });
+
+  it('is matched in blocks that end between the records of indented JSON', () => {
+    const events = Array.from({ length: 9000 }, (_, at) => ({ at, message: clientRecord() }));
+    const json = `${JSON.stringify({ events }, undefined, 2)}\n`;
+    const job = createClientJob(new LineMatchers().of(detectClientFileForm(json)));
+    const log = new MemoryBytes(Buffer.from(json));
+    const from = job.partStart(log, 1000, json.length)!;
+    const blocks = atOnce(job.index(log, { from, to: json.length }));
+    assert.deepEqual(
+      blocks.map(({ offset }) => json.slice(offset, offset + 6)),
+      ['    {\n', '    {\n'],
+    );
   });
 
   it('keeps the failures so far if it is truncated while it is read', async () => {

@@ -243,6 +243,28 @@ describe('a failed call among lines whose times are close or equal', () => {
       await assertOneFailure(recordShapes[name](longer.toReversed()));
   });
 
+  it('is one failure, twice, if a retry shares its time with the return code before', () => {
+    const retry = at(6, { message: 'Key 7 does not meet the availability requirements' });
+    const records = [other(-9000), cause, code(6), retry, code(7)].toReversed();
+    for (const name of ['text', 'Logs Insights, as CSV'] as const)
+      assert.deepEqual(
+        index(recordShapes[name](records)).failures.map(({ count }) => count),
+        [2],
+      );
+  });
+
+  it('is one failure in a search result that is sorted by arrival, although a host is late', () => {
+    const late = { ...other(-5000), timeMs: timeAt(1) + 8 };
+    return assertOneFailure(recordShapes['a search result']([cause, code(7), late]));
+  });
+
+  it('is refused in a search result whose batches are each newest first', async () => {
+    const batches = [0, 50].flatMap((ms) =>
+      [code(ms + 7), code(ms + 5)].map((one) => ({ ...one, timeMs: timeAt(1) + 900 + ms })),
+    );
+    assert.equal((await run(['summary'], recordShapes['a search result'](batches))).code, 2);
+  });
+
   it('is one failure in a short log whose last line has been overtaken', () =>
     assertOneFailure(recordShapes.text([cause, code(5), other(4)])));
 
@@ -280,18 +302,35 @@ describe('a line of an application that has JSON', () => {
     assert.equal(failures[0]!.last.timeMs, timeAt(2));
   });
 
-  it('keeps the members with words when it is indented, whatever their names', () => {
+  it('keeps its messages when it is indented, and no other members, which may be secret', () => {
     const records = [
-      { ...partsAt(0), message: first, id: 'a1' },
+      { ...partsAt(0), message: first, password: 'correct horse', _CMDLINE: 'java -jar app.jar' },
       { ...partsAt(1), textPayload: 'Signed order 7', original: 'Signed order 7' },
       { ...partsAt(2), level: 'error', error: 'HSM is on fire' },
+      { ...partsAt(3), message: 'cannot reach the HSM', error: 'HSM is on fire' },
+      { ...partsAt(4), type: 'log', entry: '2026-03-02 09:04:00.000 INFO Signed' },
     ];
     const log = index(JSON.stringify(records, undefined, 2));
     assert.deepEqual(
       textsOf(log).map((text) => text.trim()),
-      [first, 'Signed order 7', '"error": "HSM is on fire"'],
+      [
+        first,
+        'Signed order 7',
+        '"error": "HSM is on fire"',
+        'cannot reach the HSM',
+        '2026-03-02 09:04:00.000 INFO Signed',
+      ],
     );
-    assert.equal(log.failures.length, 1);
+    assert.deepEqual(
+      log.failures.map(({ count }) => count),
+      [1, 1],
+    );
+  });
+
+  it('is unwrapped from its container’s record after a prefix, although a label is called level', () => {
+    const record = { log: 'Signed', stream: 'stdout', labels: { level: 'gold' } };
+    const text = `${first}\n${partsAt(1).time} web/1 ${JSON.stringify(record)}`;
+    assert.deepEqual(textsOf(index(text)), [first, 'Signed']);
   });
 
   it('keeps the time in its text when it is indented, if that of the records cannot be read', () => {
@@ -304,10 +343,16 @@ describe('a line of an application that has JSON', () => {
   it('is read in an answer of Loki that is too long for one line @slow', () => {
     const text = `ERROR pkcs11: 0xA0: CKR_PIN_INCORRECT ${'x'.repeat(200)}`;
     const records = Array.from({ length: 12_000 }, (_, ms) => ({ timeMs: timeAt(1) + ms, text }));
-    assert.deepEqual(
-      indexInChunks(recordShapes.Loki(records), 1 << 18).failures.map(({ count }) => count),
-      [records.length],
+    const oneStream = recordShapes.Loki(records);
+    const manyStreams = oneStream.replaceAll(
+      '],[',
+      `]]},{"stream":{"pod":"${'p'.repeat(300)}"},"values":[[`,
     );
+    for (const answer of [oneStream, manyStreams])
+      assert.deepEqual(
+        indexInChunks(answer, 1 << 18).failures.map(({ count }) => count),
+        [records.length],
+      );
   });
 });
 
@@ -369,6 +414,7 @@ describe('a JSON record of a client log', () => {
       `${indented(records)}\nme@web:~$ \n`,
       records.map((one) => `Received: ${indented(one)}\n`).join(''),
       JSON.stringify({ 'event-1': records[0], 'event-2': records[1] }),
+      JSON.stringify({ a1b2c3de: records[0], deadbeef: records[1] }),
     ])
       assert.deepEqual(
         factsOf(index(text)).map(({ count, first, last }) => [count, first, last]),
