@@ -11,7 +11,7 @@ const lookBackMs = { minute: minuteMs, hour: maxDelayMs } as const;
 export type LookBack = keyof typeof lookBackMs;
 /** Events to remember, at about 40 bytes each. A stream with more per hour gets a shorter look-back. */
 const defaultMaxKnown = 500_000;
-/** Events to know before the tail stops reading those that predate it, which delays its start. */
+/** Events to read from before the tail's start. Reading them delays it. */
 const maxLearned = 50_000;
 /** The events that were seen last are remembered regardless of age, to deduplicate very late live events. */
 const minKnown = 2000;
@@ -42,6 +42,7 @@ export class SeenEvents {
   /** By start time (Unix ms). The span that grew last comes last. */
   private readonly spans = new Map<number, Span>();
   private size = 0;
+  private learnedCount = 0;
   private reading = 0;
   private sweptAt = -Infinity;
 
@@ -110,7 +111,8 @@ export class SeenEvents {
   learn(events: readonly StoredEvent[], fromMs: number): boolean {
     for (const event of events) this.isFresh(event, true);
     this.sinceMs = Math.min(this.sinceMs, fromMs);
-    return this.size < maxLearned;
+    this.learnedCount += events.length;
+    return this.learnedCount < maxLearned && this.size < this.maxKnown;
   }
 
   /**

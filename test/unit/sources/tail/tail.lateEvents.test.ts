@@ -176,6 +176,15 @@ describe('a tail that looks back for late events', () => {
       assert.deepEqual([received.length, tooBusy], [90_000, undefined]);
     });
 
+    it('checks the quiet hour before a large backlog, and does not warn', async () => {
+      const burst = Array.from({ length: 60_000 }, (_, at) => event(nowMs - 1 - at, 'a'));
+      const earlier = event(nowMs - 10 * minuteMs, 'earlier');
+      source.streamsByName.set('hsm-a', new MemorySource([earlier, ...burst], 10_000));
+      addAfter(5000, () => event(nowMs - 20 * minuteMs, 'late'));
+      const texts = textsOf(await runTail(25_000, { sinceMs: () => nowMs - 2 * minuteMs }));
+      assert.deepEqual([texts.slice(burst.length), tooBusy], [['late'], undefined]);
+    });
+
     it('warns if it does not read the whole hour before its start', async () => {
       fill(70_000);
       assert.deepEqual(await runTail(5000), []);
