@@ -19,10 +19,14 @@ const minKnown = 2000;
 const sweepEveryMs = 15_000;
 
 const spanMs = 1000;
+/** Events of a span to keep sorted. That saves memory, but each insertion moves the later ones. */
+const maxSorted = 2000;
 
-/** The known events of one `spanMs`, in columns that are sorted by hash. */
+/** The known events of one `spanMs`, in columns. The first `maxSorted` are sorted by hash. */
 interface Span {
   readonly hashes: number[];
+  /** The index of each further event, by hash. */
+  overflow?: Map<number, number>;
   /** Negative if not yet emitted: the event predates the tail, or arrived late and may still be sent live. */
   readonly counts: number[];
   /** How often the read with the number `reading` has had each event. */
@@ -143,18 +147,21 @@ export class SeenEvents {
   private findOrAdd(event: StoredEvent): readonly [Span, number] {
     const { spans, reading } = this;
     const startMs = Math.floor(event.timestamp / spanMs) * spanMs;
-    const span = spans.get(startMs) ?? { hashes: [], counts: [], occurrences: [], reading };
+    const span: Span = spans.get(startMs) ?? { hashes: [], counts: [], occurrences: [], reading };
     // Log text is untrusted, so nobody must be able to give two events the same hash.
     const hash = createHash('sha256').update(eventKey(event)).digest().readUIntBE(0, 6);
-    const at = firstAtLeast(span.hashes, hash);
-    if (span.hashes[at] !== hash) {
-      span.hashes.splice(at, 0, hash);
-      span.counts.splice(at, 0, 0);
-      span.occurrences.splice(at, 0, 0);
-      this.size++;
-      spans.delete(startMs);
-      spans.set(startMs, span);
-    }
+    const sortedAt = firstAtLeast(span.hashes, hash);
+    const known = span.hashes[sortedAt] === hash ? sortedAt : span.overflow?.get(hash);
+    if (known !== undefined) return [span, known];
+    const isFull = span.hashes.length >= maxSorted;
+    const at = isFull ? span.counts.length : sortedAt;
+    if (isFull) (span.overflow ??= new Map()).set(hash, at);
+    else span.hashes.splice(at, 0, hash);
+    span.counts.splice(at, 0, 0);
+    span.occurrences.splice(at, 0, 0);
+    this.size++;
+    spans.delete(startMs);
+    spans.set(startMs, span);
     return [span, at];
   }
 
@@ -162,8 +169,8 @@ export class SeenEvents {
   findExcessEndMs(): number | undefined {
     let { size } = this;
     if (size <= this.maxKnown * 1.2) return undefined;
-    for (const [startMs, { hashes }] of [...this.spans].sort(([one], [other]) => one - other)) {
-      size -= hashes.length;
+    for (const [startMs, { counts }] of [...this.spans].sort(([one], [other]) => one - other)) {
+      size -= counts.length;
       if (size < this.maxKnown) return Math.min(startMs, this.confirmed);
     }
     return undefined;
@@ -172,12 +179,12 @@ export class SeenEvents {
   /** Forgets the spans before a time (Unix ms). No later look finds a late event among them. */
   forgetBefore(endMs: number): void {
     let candidates = this.size - minKnown;
-    for (const [startMs, { hashes }] of this.spans) {
-      candidates -= hashes.length;
+    for (const [startMs, { counts }] of this.spans) {
+      candidates -= counts.length;
       if (candidates < 0) return;
       if (startMs + spanMs > endMs) continue;
       this.spans.delete(startMs);
-      this.size -= hashes.length;
+      this.size -= counts.length;
       this.sinceMs = Math.max(this.sinceMs, startMs + spanMs);
     }
   }
