@@ -108,11 +108,14 @@ function isColouredJson(text: string): boolean {
   return new ContainerHead(text.replace(terminalCodes, '')).isJson;
 }
 
-/** Ignores lines within a user name: removing every code for their sake would turn one name into another. */
+/** Ignores codes within a user name: removing every code for their sake would turn one name into another. */
 function hasColouredLines(text: string): boolean {
-  const isOfTool = (_: string, start: number, end: number): boolean =>
-    isColouredLine(text.slice(start, end)) &&
-    !(isInUserName(text, start) && isInUserName(text, text.indexOf('\u001b', start)));
+  const isOfTool = (_: string, start: number, end: number): boolean => {
+    if (!isColouredLine(text.slice(start, end))) return false;
+    const from = contentStart(text, start, end);
+    const codes = [...text.slice(from, end).matchAll(terminalCodes)];
+    return codes.some(({ index }) => !isInUserName(text, from + index));
+  };
   return findLine(text, isOfTool) !== undefined;
 }
 

@@ -67,6 +67,19 @@ describe('a log that a tool has coloured', () => {
     assert.equal(readBytes(text).container, 'coloured');
   });
 
+  it('is detected if all of the line after a user name is coloured', () => {
+    assert.deepEqual(
+      readBytes(log.replace(/^User Type.*/gm, (line) => grepMatch(line))).notes,
+      readBytes(log).notes,
+    );
+  });
+
+  it('is not detected for a user name that imitates a coloured field of an event on one line', () => {
+    const names = ['alice', 'x Opcode:\u001b[1mx\u001b[m', '\u001b[1madmin\u001b[m'];
+    const text = auditLog(...names.map((name) => loginOf(name).replaceAll('\n', ' ')));
+    assert.ok(readBytes(text).records.at(-1)?.message.includes(names[2]!));
+  });
+
   it('is not detected for a user name that imitates a coloured line, so other names keep their codes', () => {
     const names = ['\nOpcode:\u001b[1mx\u001b[m', '\u001b[1madmin\u001b[m'];
     for (const before of [0, 60]) {
