@@ -1,3 +1,4 @@
+import { withSpaces } from '../text/blanks';
 import { foundByGrep, terminalCodes } from '../text/printable';
 import { isEventStart, lineEnd } from './fieldLine';
 import { fieldLabels, labelPattern } from './labels';
@@ -19,8 +20,9 @@ const userNames = ['Target User', '(?<!Target )User'].map(
 
 /** Ordered by their starts. They may overlap. */
 function findUserNames(text: string): readonly { start: number; end: number }[] {
+  const spaced = withSpaces(text);
   return userNames
-    .flatMap((pattern) => [...text.matchAll(pattern)])
+    .flatMap((pattern) => [...spaced.matchAll(pattern)])
     .map(({ 0: name, index }) => ({ start: index, end: index + name.length }))
     .sort((one, other) => one.start - other.start);
 }

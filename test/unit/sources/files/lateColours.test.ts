@@ -86,6 +86,13 @@ describe('a log in another form whose first colour code follows its head', () =>
     });
   }
 
+  it('keeps the codes in a user name whose label has no-break spaces', () => {
+    const copied = login(grepMatch('admin'), 300).replaceAll(' ', '\u00a0');
+    const events = store([...loginsOf(300), copied]);
+    const text = formOf('Logs Insights results as CSV').write(events) as string;
+    assert.ok(readMessages(text).at(-1)?.includes(grepMatch('admin')));
+  });
+
   it('keeps the codes in a user name', () => {
     for (const name of [grepMatch('admin'), `\nOpcode:${grepMatch('admin')}`]) {
       const events = store([...loginsOf(300), login(name, 300)]);
