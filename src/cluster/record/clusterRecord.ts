@@ -241,13 +241,26 @@ export class ClusterRecord {
   private mayBeLocalHandle(handle: ExactNumber, timeUsecs: number, deletion: EventRef): boolean {
     const { kind, created, marks, ended } = this.keys.withHandleAt(handle, timeUsecs) ?? {};
     if (created !== undefined && kind !== 'token') return true;
+    // The copy's HSM may have given the handle to a new key in between.
+    const later = this.keys.withHandleAt(handle, this.usecsOf(deletion));
+    if (later?.created?.event !== created?.event) return true;
+    const endUsecs = ended?.timeUsecs ?? Infinity;
+    // A deletion can take two commands. A gap after the first may hide a new key.
+    const hasJustEnded =
+      endUsecs > Math.max(timeUsecs - copyDelayUsecs, this.findGapEndUsecs(deletion));
+    const isShown = kind === 'token' && (endUsecs >= timeUsecs || hasJustEnded);
     // A key that the log does not show is older than the login, unless events are missing.
-    const isShown = kind === 'token' && (ended?.timeUsecs ?? Infinity) > timeUsecs - copyDelayUsecs;
     if (!isShown && !this.isLoggedSinceLogin(deletion)) return true;
     if (created === undefined) return false;
     const earlier = this.keys.withHandleAt(handle, created.timeUsecs - 1);
     if (earlier?.ended?.event !== created.event) return false;
     return earlier.marks.every(({ hsm }) => hsm !== marks?.[0]?.hsm);
+  }
+
+  /** When the last gap before an event ended on its HSM, in Unix µs. */
+  private findGapEndUsecs(event: EventRef): number {
+    const { fields, boot } = this.eventAt(logOf(event), rowOf(event));
+    return boot?.findGapEndUsecs(fields.sequence) ?? Infinity;
   }
 
   /** Whether an event's HSM has logged its login, and every event since. */

@@ -97,6 +97,8 @@ export class BootConnections {
   gapStartUsecs = -Infinity;
   /** By the end of each gap: its own index while it could hide a login, and then that of an earlier gap, or `none`. */
   private readonly gaps = new StepFunction<number>();
+  /** The time of the first event after each gap. */
+  private readonly gapEndsUsecs: number[] = [];
   readonly hsmNumber: number;
 
   /** @param hsmLogins shared by the whole cluster */
@@ -118,6 +120,7 @@ export class BootConnections {
     this.gapEndUsecs = timeUsecs;
     const index = this.gaps.values.length;
     this.gaps.add(end, index);
+    this.gapEndsUsecs[index] = timeUsecs;
     return index;
   }
 
@@ -171,6 +174,11 @@ export class BootConnections {
       at + 1 < (known?.values.length ?? 0) ||
       (hsmLogin !== none && !this.hsmLogins.isOpen(hsmLogin));
     return { boot: this, connection, number: 2 * at + (hsmLogin === none ? 1 : 0), isOver };
+  }
+
+  /** When the last gap up to a sequence number ended, in Unix µs; -Infinity if there is none. */
+  findGapEndUsecs(sequence: number): number {
+    return this.gapEndsUsecs[this.gaps.indexAt(sequence)] ?? -Infinity;
   }
 
   /** Whether the log has an HSM login's own event, and no gap from there to a sequence number. */

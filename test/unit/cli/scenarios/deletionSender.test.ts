@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { toEventRef } from '../../../../src/cluster/record/recordLog';
 import { scriptedRecord, scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { runCommand } from '../fakeIo';
 
@@ -115,6 +116,20 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
       assert.doesNotMatch(await run(lines, 'audit --all'), /bob deleted/);
     });
   }
+
+  it('has none if the later HSM has derived a key with that handle in between', async () => {
+    const lines = [login, gap, unnamed, '100.5 a 1.1 DERIVE_KEY 7', named];
+    assert.equal((await listDeleters(lines))[0], null);
+  });
+
+  it('has its sender just after the end of a persistent key, unless a gap may hide a new key', () => {
+    const findName = (...between: readonly string[]): string | undefined => {
+      const ended = ['0 a 1.1 -', '1 a 9.1 BACKUP_BEGIN', '95 a 3.1 TOMBSTONE_OBJECT 7'];
+      const record = scriptedRecord(...ended, ...between, ...deletions, '200 a 1.1 LOGOUT bob');
+      return record.senderOf(toEventRef(1, 0)).name;
+    };
+    assert.deepEqual([findName(), findName('96 a 1.1 -')], ['bob', undefined]);
+  });
 
   it('has its sender if the key was created in the log and is persistent', async () => {
     const created = ['50 a 1.1 GENERATE_KEY 7', '50.1 a 1.1 EXTRACT_MASKED_OBJECT_USER 7'];
