@@ -9,7 +9,7 @@ export const maxDelayMs = hourMs;
 /** How far back each kind of look for late events goes, in ms. */
 const lookBackMs = { minute: minuteMs, hour: maxDelayMs } as const;
 export type LookBack = keyof typeof lookBackMs;
-/** Events to remember, at about 40 bytes each. A stream with more per hour gets a shorter look-back. */
+/** Events to remember, usually at about 40 bytes each. A stream with more per hour gets a shorter look-back. */
 const defaultMaxKnown = 500_000;
 /** Events to read from before the tail's start. Reading them delays it. */
 const maxLearned = 50_000;
@@ -148,7 +148,7 @@ export class SeenEvents {
     const { spans, reading } = this;
     const startMs = Math.floor(event.timestamp / spanMs) * spanMs;
     const span: Span = spans.get(startMs) ?? { hashes: [], counts: [], occurrences: [], reading };
-    // Log text is untrusted, so nobody must be able to give two events the same hash.
+    // Log text is untrusted, so it must be hard to give two events the same hash.
     const hash = createHash('sha256').update(eventKey(event)).digest().readUIntBE(0, 6);
     const sortedAt = firstAtLeast(span.hashes, hash);
     const known = span.hashes[sortedAt] === hash ? sortedAt : span.overflow?.get(hash);

@@ -12,6 +12,12 @@ import type { Change } from '../tables/presence';
 import type { RecordTables } from '../tables/recordTables';
 import type { ReplayEvent } from './replayEvent';
 
+const creations: ReadonlySet<string | undefined> = new Set([
+  'generate-key',
+  'import-key',
+  'derive-key',
+]);
+
 /** Only the text of this response is public, not its number. */
 const userExists = /already (?:created|exists)/i;
 
@@ -68,6 +74,8 @@ export class CommandEvents {
       case 'use-key':
         if (!this.tables.approvals.isEmpty && keyQuorumOpcodes.has(documentedName(opcode)))
           this.useToken(event);
+        if (event.fields.key === 0 && creations.has(facts.command))
+          event.boot.unknownKeySequences.push(event.fields.sequence);
         this.onKey(event, event.fields.key, isCopy);
         this.onKey(event, event.fields.secondKey, isCopy);
         if (facts.verb === 'export') this.onKey(event, event.fields.otherKey, isCopy);

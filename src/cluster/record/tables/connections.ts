@@ -1,3 +1,4 @@
+import { firstAtLeast } from '../../../log/collections/binarySearch';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import type { HsmLoginColumns } from './loginColumns';
 import { none, StepFunction } from './columns';
@@ -99,6 +100,8 @@ export class BootConnections {
   private readonly gaps = new StepFunction<number>();
   /** The time of the first event after each gap. */
   private readonly gapEndsUsecs: number[] = [];
+  /** The sequence numbers of the creations of keys whose handles are not printed. */
+  readonly unknownKeySequences: number[] = [];
   readonly hsmNumber: number;
 
   /** @param hsmLogins shared by the whole cluster */
@@ -181,11 +184,14 @@ export class BootConnections {
     return this.gapEndsUsecs[this.gaps.indexAt(sequence)] ?? -Infinity;
   }
 
-  /** Whether the log has an HSM login's own event, and no gap from there to a sequence number. */
+  /** Whether the log has an HSM login's own event, and from there to a sequence number no gap and no unknown key. */
   isUnbrokenSince(hsmLogin: number, sequence: number): boolean {
     const { gaps, hsmLogins } = this;
     if (hsmLogin === none || Number.isNaN(hsmLogins.event.at(hsmLogin))) return false;
-    return gaps.indexAt(sequence) === gaps.indexAt(hsmLogins.from.at(hsmLogin));
+    const from = hsmLogins.from.at(hsmLogin);
+    const unknown = this.unknownKeySequences;
+    if (firstAtLeast(unknown, from) < firstAtLeast(unknown, sequence)) return false;
+    return gaps.indexAt(sequence) === gaps.indexAt(from);
   }
 
   /**

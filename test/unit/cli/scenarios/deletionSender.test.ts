@@ -108,6 +108,13 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
       ...deletions,
       '200 a 1.1 LOGOUT bob',
     ],
+    'the later HSM has created a key without printing its handle': [
+      login,
+      gap,
+      '50 a 1.1 GENERATE_KEY',
+      unnamed,
+      named,
+    ],
     'it prints the id of an unknown user': [login, gap, `${unnamed} | User id : 9`, named],
   })) {
     it(`has none in any view if ${when}`, async () => {
