@@ -8,6 +8,7 @@ import { findToolColours } from '../../log/containers/lines/colouredText';
 import { decodeWithOffsets, type LogBytes, type TextWithOffsets } from '../../log/scan/logBytes';
 import { findLine, lineEnd } from '../../log/syntax/fieldLine';
 import { alwaysStartsEvent } from '../../log/syntax/segments';
+import { isInUserName } from '../../log/syntax/freeText';
 import { terminalCodes } from '../../log/text/printable';
 
 const escape = 0x1b;
@@ -74,14 +75,17 @@ export class UncolouredBytes implements LogBytes {
   }
 }
 
-/** Each patch runs from a coloured line to the next event. */
+/** Each patch runs from a coloured line to the next event. Codes in a user name may have been typed, and stay. */
 function findPatches(bytes: Uint8Array): readonly Patch[] {
   if (!hasEscapeByte(bytes)) return [];
   const log = toBuffer(bytes).toString('latin1');
   const patches: Patch[] = [];
   for (let offset = findToolColours(log); offset !== undefined;) {
     const end = findLine(log, startsEvent, lineEnd(log, offset) + 1) ?? log.length;
-    const plain = log.slice(offset, end).replace(terminalCodes, '');
+    const from = offset;
+    const plain = log
+      .slice(from, end)
+      .replace(terminalCodes, (code, at: number) => (isInUserName(log, from + at) ? code : ''));
     const lastLineEnd = /\r?\n$/.exec(plain.slice(-2))?.[0] ?? '';
     const body = plain.slice(0, plain.length - lastLineEnd.length);
     patches.push({ offset, text: body.padEnd(end - offset - lastLineEnd.length) + lastLineEnd });

@@ -56,6 +56,14 @@ describe('a raw log whose first colour code follows its head', () => {
     }
   });
 
+  it('keeps the codes in the user name of a coloured event', async () => {
+    const last = login(grepMatch('admin'), small.length).replace('CN_LOGIN', grepMatch('$&'));
+    const files = { 'a.log': auditLog(...small, last) };
+    const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'a.log'], files);
+    assert.match(stdout, /\[Kadmin/);
+    assert.doesNotMatch(stdout, /\[KCN_LOGIN/);
+  });
+
   it('is decoded from the text of an editor', () => {
     const { log } = unwrapDocument(colourLate(small, 'CN_LOGIN'))!;
     assert.equal(log.eventText(small.length - 1), small.at(-1));
