@@ -1,11 +1,18 @@
 import type { LogPart } from '../../log/table/logPart';
 import type { UnwrapOptions } from '../../log/containers/unwrapper';
-import { createUnwrapper, detectWrappingContainer } from '../../log/containers/containers';
-import { colouredByTool, findToolColours } from '../../log/containers/lines/colouredText';
+import {
+  createUnwrapper,
+  detectContainer,
+  detectWrappingContainer,
+  fallbackContainer,
+  headLength,
+} from '../../log/containers/containers';
+import { findToolColours } from '../../log/containers/lines/colouredText';
 import { readingNotes } from '../../log/containers/notes/readingNotes';
 import { ReadResult } from '../../log/containers/notes/readResult';
 import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import { gunzipRecord } from '../../sources/files/gunzip';
+import { withoutToolColours } from '../../sources/files/lateColours';
 import { createFileMeter } from '../../sources/files/unpackBudget';
 import { type FileNames, HsmGuesses } from './hsmGuesses';
 
@@ -23,15 +30,16 @@ export function unwrapDocument(
   options: Pick<UnwrapOptions, 'yaml'> = {},
   names: FileNames = {},
 ): UnwrappedText | undefined {
-  const container =
-    detectWrappingContainer(text) ??
-    (findToolColours(text) === undefined ? undefined : colouredByTool);
-  if (container === undefined) return undefined;
+  const wrapping = detectWrappingContainer(text);
+  if (wrapping === undefined && findToolColours(text) === undefined) return undefined;
+  const head = text.slice(0, headLength);
+  const container = wrapping ?? detectContainer(head) ?? fallbackContainer(head);
   const reading = new ReadResult();
   const meter = createFileMeter(text.length);
   const gunzip = (record: Uint8Array) => gunzipRecord(record, meter);
   const unwrapper = createUnwrapper(container, reading, { ...options, gunzip });
-  unwrapper.push(new TextEncoder().encode(text));
+  const bytes = new TextEncoder().encode(text);
+  unwrapper.push(wrapping === undefined ? withoutToolColours(bytes) : bytes);
   unwrapper.end();
   const part = indexUnwrapped(reading.take());
   const guesses = new HsmGuesses();

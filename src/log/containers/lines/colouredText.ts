@@ -65,19 +65,13 @@ function container(
   };
 }
 
-/** Removes every code, and reports none. */
-export const colouredByTool = container(
-  (text) => isColouredJson(text) || hasColouredLines(text),
-  ColourStripper,
-);
-
 /**
  * Logs in any form coloured by a tool such as `grep --color` or `jq -C`. Known prefixes handle
  * their own colours. Codes in a user name may have been typed, so they are removed only if that
  * name never appears without them, and each removal is reported.
  */
 export const colouredTexts: readonly Container[] = [
-  colouredByTool,
+  container((text) => isColouredJson(text) || hasColouredLines(text), ColourStripper),
   container(areAllColoured, ReportingStripper),
 ];
 

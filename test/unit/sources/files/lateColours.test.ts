@@ -62,6 +62,8 @@ describe('a raw log whose first colour code follows its head', () => {
     const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'a.log'], files);
     assert.match(stdout, /\[Kadmin/);
     assert.doesNotMatch(stdout, /\[KCN_LOGIN/);
+    const { log } = unwrapDocument(files['a.log'])!;
+    assert.equal(log.eventText(small.length), login(grepMatch('admin'), small.length));
   });
 
   it('is decoded from the text of an editor', () => {
