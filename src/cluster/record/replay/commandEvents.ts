@@ -16,6 +16,7 @@ const creations: ReadonlySet<string | undefined> = new Set([
   'generate-key',
   'import-key',
   'derive-key',
+  'insert-key',
 ]);
 
 /** Only the text of this response is public, not its number. */

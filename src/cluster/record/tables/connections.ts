@@ -179,8 +179,9 @@ export class BootConnections {
     return { boot: this, connection, number: 2 * at + (hsmLogin === none ? 1 : 0), isOver };
   }
 
-  /** When the last gap up to a sequence number ended, in Unix µs; -Infinity if there is none. */
+  /** When the last gap up to a sequence number ended, in Unix µs; -Infinity if there is none, Infinity after an unknown key. */
   findGapEndUsecs(sequence: number): number {
+    if ((this.unknownKeySequences[0] ?? Infinity) < sequence) return Infinity;
     return this.gapEndsUsecs[this.gaps.indexAt(sequence)] ?? -Infinity;
   }
 

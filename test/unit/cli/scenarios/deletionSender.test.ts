@@ -135,7 +135,9 @@ describe('a deletion whose login only the later of two HSMs has @slow', () => {
       const record = scriptedRecord(...ended, ...between, ...deletions, '200 a 1.1 LOGOUT bob');
       return record.senderOf(toEventRef(1, 0)).name;
     };
-    assert.deepEqual([findName(), findName('96 a 1.1 -')], ['bob', undefined]);
+    assert.equal(findName(), 'bob');
+    for (const doubt of ['-', 'GENERATE_KEY', 'INSERT_MASKED_OBJECT_USER'])
+      assert.equal(findName(`96 a 1.1 ${doubt}`), undefined, doubt);
   });
 
   it('has its sender if the key was created in the log and is persistent', async () => {
