@@ -9,11 +9,12 @@ const maxNameLength = 128;
 /**
  * A name and its label. It may hold line ends and labels, so it ends only at the last type that can be its
  * own, or where the text is cut off. Each kind is searched apart, because one may seem to end in the other.
+ * In a `ByteText`, a wide blank is up to three spaces.
  */
-const userNames = ['Target User', '(?<!Target )User'].map(
+const userNames = ['Target {1,3}User', '(?<!Target {1,3})User'].map(
   (user) =>
     new RegExp(
-      String.raw`${user} Name[ \t]*:(?:[^]{0,${maxNameLength}}(?=${user} Type[ \t]*:)|[^]{0,${maxNameLength}}$|[^\r\n]*)`,
+      String.raw`${user} {1,3}Name[ \t]*:(?:[^]{0,${maxNameLength}}(?=${user} {1,3}Type[ \t]*:)|[^]{0,${maxNameLength}}$|[^\r\n]*)`,
       'g',
     ),
 );

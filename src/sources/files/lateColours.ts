@@ -8,6 +8,7 @@ import { findToolColours } from '../../log/containers/lines/colouredText';
 import { decodeWithOffsets, type LogBytes, type TextWithOffsets } from '../../log/scan/logBytes';
 import { findLine, lineEnd } from '../../log/syntax/fieldLine';
 import { alwaysStartsEvent } from '../../log/syntax/segments';
+import { ByteText } from '../../log/syntax/byteText';
 import { isInUserName } from '../../log/syntax/freeText';
 import { terminalCodes } from '../../log/text/printable';
 
@@ -79,17 +80,18 @@ export class UncolouredBytes implements LogBytes {
 function findPatches(bytes: Uint8Array): readonly Patch[] {
   if (!hasEscapeByte(bytes)) return [];
   const log = toBuffer(bytes).toString('latin1');
+  const spaced = new ByteText(bytes).text;
   const patches: Patch[] = [];
-  for (let offset = findToolColours(log); offset !== undefined;) {
+  for (let offset = findToolColours(spaced); offset !== undefined;) {
     const end = findLine(log, startsEvent, lineEnd(log, offset) + 1) ?? log.length;
     const from = offset;
     const plain = log
       .slice(from, end)
-      .replace(terminalCodes, (code, at: number) => (isInUserName(log, from + at) ? code : ''));
+      .replace(terminalCodes, (code, at: number) => (isInUserName(spaced, from + at) ? code : ''));
     const lastLineEnd = /\r?\n$/.exec(plain.slice(-2))?.[0] ?? '';
     const body = plain.slice(0, plain.length - lastLineEnd.length);
     patches.push({ offset, text: body.padEnd(end - offset - lastLineEnd.length) + lastLineEnd });
-    offset = findToolColours(log, end);
+    offset = findToolColours(spaced, end);
   }
   return patches;
 }

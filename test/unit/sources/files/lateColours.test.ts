@@ -66,6 +66,15 @@ describe('a raw log whose first colour code follows its head', () => {
     assert.equal(log.eventText(small.length), login(grepMatch('admin'), small.length));
   });
 
+  it('keeps them behind a label with a no-break space too', async () => {
+    const last = login(grepMatch('admin'), small.length)
+      .replace('CN_LOGIN', grepMatch('$&'))
+      .replace('User Name', 'User\u00a0Name');
+    const files = { 'a.log': auditLog(...small, last) };
+    const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'a.log'], files);
+    assert.match(stdout, /\[Kadmin/);
+  });
+
   it('is decoded from the text of an editor', () => {
     const { log } = unwrapDocument(colourLate(small, 'CN_LOGIN'))!;
     assert.equal(log.eventText(small.length - 1), small.at(-1));
