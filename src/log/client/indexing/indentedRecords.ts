@@ -1,11 +1,9 @@
 import { lastAtOrBefore } from '../../collections/binarySearch';
 import { groupBy } from '../../collections/maps';
 import { ByteText } from '../../syntax/byteText';
-import { lineRoleOf } from '../lineRoles';
 import { findCopiedLines } from '../lines/copiedLines';
 import { RecordTimes, type JsonLayout } from '../lines/jsonLayout';
 import { sourceKeyOfThread } from '../lines/lineSource';
-import { isErrorMember } from '../lines/wrappedRecords';
 import type { ClientPiece } from './clientPiece';
 import { layOutLines } from './lineLayout';
 import type { MatchedLines } from './lineMatcher';
@@ -107,12 +105,6 @@ export class IndentedRecords implements MultilineRecords {
     const lines = rows.map((row) => ({ row, text: piece.record(row).text }));
     const members = [...groupBy(lines, ({ row }) => starts[row]).values()];
     for (const { row } of findCopiedLines(members)) copies.add(row);
-    // On one line, a record is one error, however many members tell of it.
-    const isFailure = (row: number): boolean =>
-      lineRoleOf(piece.sampleWithText(row))?.is === 'failure';
-    const errors = lines.filter(({ text }) => isErrorMember(text));
-    if (errors.length > 0 && lines.some(({ row, text }) => !isErrorMember(text) && isFailure(row)))
-      for (const { row } of errors) copies.add(row);
     const kept = rows.filter((row) => !copies.has(row));
     for (const [at, row] of kept.entries()) links[row] = at === 0 ? 0 : RowLink.sameRecord;
   }

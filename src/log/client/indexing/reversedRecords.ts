@@ -20,7 +20,7 @@ interface PieceRun {
 type TieOrder = 'reversed' | 'forward' | 'traces' | 'unknown';
 
 /** A cause this close below a return code is taken for its own. */
-const maxCauseMs = 1000;
+const maxCauseMs = 10;
 
 /** Reverses the records, but not the lines within one. What depends on the line above is worked out again. */
 export function* reverseRecords(

@@ -8,6 +8,7 @@ import { parseCsvRows } from '../../containers/csv/csvRecord';
 import { insightsTime } from '../../containers/fields/recordOrigin';
 import { leafText, tryParseJson } from '../../containers/json/parsedJson';
 import { parseAwsCliRow } from '../../containers/text/awsCliText';
+import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
 import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
@@ -290,9 +291,13 @@ const listedString = /^\s*"[^"\\]*(?:\\.[^"\\]*)*",?\s*$/;
 const messageField = /(?:"@message"|(?:^|"field" ?: {0,2})"log"),$/;
 /** A member on a line of its own: its indentation, its name and the start of its text. */
 const stringMember = /^(\s*)"([^"]{1,64})"(?= ?: {0,2}"([^"]*))/;
+/** Only its name makes such a line an error, so it stays whole. */
+const errorMember = /^\s*"(?:err|error(?:_?(?:msg|message))?|exception|reason)" ?: {0,2}"[^"]/i;
+/** OpenTelemetry calls the text of a message `stringValue`, and that of each attribute too. */
+const bodyStart = /^\s*"body" ?: {0,2}\{\s*$/;
 /** Where other loggers and stores keep a line. The rest of a record, such as a command line or a header, may be secret. */
 const otherMessageName =
-  /^(?:(?:short_|full_|localized|rendered|error)?message|text|textPayload|body|stringValue|line|_raw|event|@mt?)$/i;
+  /^(?:(?:short_|full_|localized|rendered)?message|text|textPayload|body|stringValue|line|_raw|event|@mt?)$/i;
 
 /** Whether a text begins as indented JSON from CloudWatch Logs, Logs Insights, the journal or another store of logs. */
 export function isIndentedExport(head: string): boolean {
@@ -322,22 +327,24 @@ export function exportedLine(line: string, previous: string): string {
   if (listedString.test(line)) return isListedLine(line.trim()) ? exportedMessage(line) : '';
   if (/^[\s[\]{},]*$|^\s*\d+,?\s*$/.test(line)) return '';
   if (!/^\s*"[^"]*" ?:/.test(line) || findJsonMessages(line).length > 0) return line;
-  if (isErrorMember(line)) return line;
-  if (isOtherMessage(line)) return exportedMessage(line);
+  if (errorMember.test(line)) return line;
+  const isAttribute = line.includes('"stringValue"') && !bodyStart.test(previous);
+  if (!isAttribute && isOtherMessage(line)) return exportedMessage(line);
   return looksLikeClientLog(line) || findClientMessage(line) !== undefined ? line : '';
-}
-
-/** Whether a line is a member that only its name makes an error, so that it stays whole. */
-export function isErrorMember(line: string): boolean {
-  return /^\s*"(?:err|error|exception)" ?: {0,2}"[^"]/.test(line);
 }
 
 /** Whether a line of an indented export is a message that `unwrapRecords` would not find. */
 function isOtherMessage(line: string): boolean {
   const [, , name = '', text = ''] = stringMember.exec(line) ?? [];
-  if (name === 'value' || !text.includes(' ')) return false;
-  const isMessage = otherMessageName.test(name) || stripHeaderTime(text) !== text;
+  if (name === 'value' || !text.includes(' ') || errorMember.test(line)) return false;
+  const isTimed = stripHeaderTime(text) !== text;
+  const isMessage = otherMessageName.test(name) || (isTimed && !isSecretName(name));
   return isMessage && /\p{L}{4}/u.test(text) && findJsonMessages(line).length === 0;
+}
+
+function isSecretName(name: string): boolean {
+  const member = `"${name}": "some text"`;
+  return maskSecrets(member) !== member;
 }
 
 /** A line of an indented export as a member, if it has the time of an event. */
@@ -358,6 +365,7 @@ export function dependsOnNeighbour(line: string): boolean {
     /"(?:@message|@timestamp|log)",/.test(line) ||
     listedString.test(line) ||
     isOtherMessage(line) ||
+    bodyStart.test(line) ||
     (line.includes('"value"') && !looksLikeClientLog(line))
   );
 }

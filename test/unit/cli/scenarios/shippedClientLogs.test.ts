@@ -253,6 +253,12 @@ describe('a failed call among lines whose times are close or equal', () => {
       );
   });
 
+  it('keeps its cause in a tie that a sort has left as it was, although another error is near', () => {
+    const earlier = at(-400, { message: 'Incorrect authentication credentials' });
+    const { failures } = index(recordShapes['Logs Insights, as CSV']([cause, code(5), earlier]));
+    assert.match(formatFailureTitle(failures.at(-1)!), /^C_SignInit: Key 7/);
+  });
+
   it('is one failure in a search result that is sorted by arrival, although a host is late', () => {
     const late = { ...other(-5000), timeMs: timeAt(1) + 8 };
     return assertOneFailure(recordShapes['a search result']([cause, code(7), late]));
@@ -307,7 +313,12 @@ describe('a line of an application that has JSON', () => {
       { ...partsAt(0), message: first, password: 'correct horse', _CMDLINE: 'java -jar app.jar' },
       { ...partsAt(1), textPayload: 'Signed order 7', original: 'Signed order 7' },
       { ...partsAt(2), level: 'error', error: 'HSM is on fire' },
-      { ...partsAt(3), message: 'cannot reach the HSM', error: 'HSM is on fire' },
+      {
+        ...partsAt(3),
+        msg: 'Login failed',
+        Reason: 'HSM connection failed',
+        pin: '12:30:45 horse',
+      },
       { ...partsAt(4), type: 'log', entry: '2026-03-02 09:04:00.000 INFO Signed' },
     ];
     const log = index(JSON.stringify(records, undefined, 2));
@@ -317,7 +328,8 @@ describe('a line of an application that has JSON', () => {
         first,
         'Signed order 7',
         '"error": "HSM is on fire"',
-        'cannot reach the HSM',
+        'Login failed',
+        '"Reason": "HSM connection failed",',
         '2026-03-02 09:04:00.000 INFO Signed',
       ],
     );
@@ -325,6 +337,17 @@ describe('a line of an application that has JSON', () => {
       log.failures.map(({ count }) => count),
       [1, 1],
     );
+  });
+
+  it('is the body of an OpenTelemetry record, and none of its attributes @slow', () => {
+    const attributes = [{ key: 'authorization', value: { stringValue: 'Basic YWxpY2U=' } }];
+    const texts = [first, ...Array<string>(500).fill('Signed an order')];
+    const logRecords = texts.map((stringValue) => ({
+      timeUnixNano: '1',
+      body: { stringValue },
+      attributes,
+    }));
+    assert.deepEqual(textsOf(index(JSON.stringify({ logRecords }, undefined, 2))), texts);
   });
 
   it('is unwrapped from its container’s record after a prefix, although a label is called level', () => {
