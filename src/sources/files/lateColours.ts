@@ -83,7 +83,7 @@ function findPatches(bytes: Uint8Array): readonly Patch[] {
   const spaced = new ByteText(bytes).text;
   const patches: Patch[] = [];
   for (let offset = findToolColours(spaced); offset !== undefined;) {
-    const end = findLine(log, startsEvent, lineEnd(log, offset) + 1) ?? log.length;
+    const end = findLine(spaced, startsEvent, lineEnd(spaced, offset) + 1) ?? log.length;
     const from = offset;
     const plain = log
       .slice(from, end)

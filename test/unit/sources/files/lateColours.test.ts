@@ -75,6 +75,16 @@ describe('a raw log whose first colour code follows its head', () => {
     assert.match(stdout, /\[Kadmin/);
   });
 
+  it('keeps the offsets of later events whose spaces are no-break ones', async () => {
+    const copied = [300, 301].map((at) => login('alice', at).replaceAll(' ', '\u00a0'));
+    const text = auditLog(...small, copied[0]!.replace('CN_LOGIN', grepMatch('$&')), copied[1]!);
+    const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'a.log'], {
+      'a.log': text,
+    });
+    const offset = Buffer.from(text).lastIndexOf('Time:');
+    assert.equal(stdout.match(/"offset":\d+/g)?.at(-1), `"offset":${offset}`);
+  });
+
   it('is decoded from the text of an editor', () => {
     const { log } = unwrapDocument(colourLate(small, 'CN_LOGIN'))!;
     assert.equal(log.eventText(small.length - 1), small.at(-1));
