@@ -19,8 +19,8 @@ interface PieceRun {
  */
 type TieOrder = 'reversed' | 'forward' | 'traces' | 'unknown';
 
-/** A cause this close below a return code is taken for its own. */
-const maxCauseMs = 10;
+/** A return code this close above a cause is taken for its own. */
+const maxCauseMs = 1000;
 
 /** Reverses the records, but not the lines within one. What depends on the line above is worked out again. */
 export function* reverseRecords(
@@ -100,7 +100,8 @@ function beginsRecord(
 function findTieOrder(pieces: readonly ClientPiece[]): TieOrder {
   let balance = 0;
   let above: { thread: number; printedMs: number; sortedMs: number; step: number } | undefined;
-  let hasCodeVoted = false;
+  /** Whether the record above is a cause with its return code above it, or a return code with its cause above it. */
+  let isPaired = false;
   for (const piece of pieces) {
     const steps = piece.samples.map((line) =>
       lineRoleOf(line)?.is === 'failure' ? Number(isReturnCodeLine(line)) : NaN,
@@ -117,10 +118,9 @@ function findTieOrder(pieces: readonly ClientPiece[]): TieOrder {
       const laterMs = one.printedMs - (above?.printedMs ?? NaN);
       const step = one.step - (above?.step ?? NaN) || 0;
       const isTied = isNext && one.sortedMs === above?.sortedMs;
-      if (isTied) balance += Math.sign(laterMs || step);
-      // The code above has its cause here, and only shared its time with a retry.
-      else if (isNext && hasCodeVoted && step < 0 && -laterMs < maxCauseMs) balance--;
-      hasCodeVoted = isTied && laterMs === 0 && step > 0;
+      // A retry may share its time with the return code before it.
+      if (isTied) balance += Math.sign(laterMs || (isPaired && step > 0 ? 0 : step));
+      isPaired = isNext && !isPaired && (step > 0 ? isTied : step < 0 && -laterMs < maxCauseMs);
       above = one;
     }
   }

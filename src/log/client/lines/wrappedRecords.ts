@@ -327,16 +327,19 @@ export function exportedLine(line: string, previous: string): string {
   if (listedString.test(line)) return isListedLine(line.trim()) ? exportedMessage(line) : '';
   if (/^[\s[\]{},]*$|^\s*\d+,?\s*$/.test(line)) return '';
   if (!/^\s*"[^"]*" ?:/.test(line) || findJsonMessages(line).length > 0) return line;
-  if (errorMember.test(line)) return line;
   const isAttribute = line.includes('"stringValue"') && !bodyStart.test(previous);
   if (!isAttribute && isOtherMessage(line)) return exportedMessage(line);
-  return looksLikeClientLog(line) || findClientMessage(line) !== undefined ? line : '';
+  const isError =
+    errorMember.test(line) || looksLikeClientLog(line) || findClientMessage(line) !== undefined;
+  return isError ? line : '';
 }
 
 /** Whether a line of an indented export is a message that `unwrapRecords` would not find. */
 function isOtherMessage(line: string): boolean {
   const [, , name = '', text = ''] = stringMember.exec(line) ?? [];
-  if (name === 'value' || !text.includes(' ') || errorMember.test(line)) return false;
+  if (name === 'value' || !text.includes(' ')) return false;
+  // Secrets are masked line by line.
+  if (errorMember.test(line)) return line.includes('\\n') && findJsonMessages(line).length === 0;
   const isTimed = stripHeaderTime(text) !== text;
   const isMessage = otherMessageName.test(name) || (isTimed && !isSecretName(name));
   return isMessage && /\p{L}{4}/u.test(text) && findJsonMessages(line).length === 0;

@@ -244,8 +244,8 @@ describe('a failed call among lines whose times are close or equal', () => {
   });
 
   it('is one failure, twice, if a retry shares its time with the return code before', () => {
-    const retry = at(6, { message: 'Key 7 does not meet the availability requirements' });
-    const records = [other(-9000), cause, code(6), retry, code(7)].toReversed();
+    const retry = at(55, { message: 'Key 7 does not meet the availability requirements' });
+    const records = [other(-9000), cause, code(55), retry, code(105)].toReversed();
     for (const name of ['text', 'Logs Insights, as CSV'] as const)
       assert.deepEqual(
         index(recordShapes[name](records)).failures.map(({ count }) => count),
@@ -348,6 +348,15 @@ describe('a line of an application that has JSON', () => {
       attributes,
     }));
     assert.deepEqual(textsOf(index(JSON.stringify({ logRecords }, undefined, 2))), texts);
+  });
+
+  it('has a password masked on a later line of an indented error', () => {
+    const events = [{ message: first }, { errorMessage: 'bad config:\npassword: correct horse' }];
+    assert.deepEqual(textsOf(index(JSON.stringify({ events }, undefined, 2))), [
+      first,
+      'bad config:',
+      'password: ****',
+    ]);
   });
 
   it('is unwrapped from its container’s record after a prefix, although a label is called level', () => {
