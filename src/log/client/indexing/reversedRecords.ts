@@ -19,9 +19,6 @@ interface PieceRun {
  */
 type TieOrder = 'reversed' | 'forward' | 'traces' | 'unknown';
 
-/** A return code this close above a cause is taken for its own. */
-const maxCauseMs = 1000;
-
 /** Reverses the records, but not the lines within one. What depends on the line above is worked out again. */
 export function* reverseRecords(
   pieces: readonly ClientPiece[],
@@ -102,6 +99,7 @@ function findTieOrder(pieces: readonly ClientPiece[]): TieOrder {
   let above: { thread: number; printedMs: number; sortedMs: number; step: number } | undefined;
   /** Whether the record above is a cause with its return code above it, or a return code with its cause above it. */
   let isPaired = false;
+  let mayBeRetry = false;
   for (const piece of pieces) {
     const steps = piece.samples.map((line) =>
       lineRoleOf(line)?.is === 'failure' ? Number(isReturnCodeLine(line)) : NaN,
@@ -118,9 +116,11 @@ function findTieOrder(pieces: readonly ClientPiece[]): TieOrder {
       const laterMs = one.printedMs - (above?.printedMs ?? NaN);
       const step = one.step - (above?.step ?? NaN) || 0;
       const isTied = isNext && one.sortedMs === above?.sortedMs;
-      // A retry may share its time with the return code before it.
-      if (isTied) balance += Math.sign(laterMs || (isPaired && step > 0 ? 0 : step));
-      isPaired = isNext && !isPaired && (step > 0 ? isTied : step < 0 && -laterMs < maxCauseMs);
+      if (isTied) balance += Math.sign(laterMs || step);
+      // The code above has its cause here, and only shared its time with a retry.
+      else if (isNext && mayBeRetry && step < 0) balance--;
+      mayBeRetry = isTied && laterMs === 0 && isPaired && step > 0;
+      isPaired = isNext && !isPaired && (step > 0 ? isTied : step < 0);
       above = one;
     }
   }

@@ -337,9 +337,9 @@ export function exportedLine(line: string, previous: string): string {
 /** Whether a line of an indented export is a message that `unwrapRecords` would not find. */
 function isOtherMessage(line: string): boolean {
   const [, , name = '', text = ''] = stringMember.exec(line) ?? [];
-  if (name === 'value' || !text.includes(' ')) return false;
   // Secrets are masked line by line.
   if (errorMember.test(line)) return line.includes('\\n') && findJsonMessages(line).length === 0;
+  if (name === 'value' || !text.includes(' ')) return false;
   const isTimed = stripHeaderTime(text) !== text;
   const isMessage = otherMessageName.test(name) || (isTimed && !isSecretName(name));
   return isMessage && /\p{L}{4}/u.test(text) && findJsonMessages(line).length === 0;

@@ -245,7 +245,7 @@ describe('a failed call among lines whose times are close or equal', () => {
 
   it('is one failure, twice, if a retry shares its time with the return code before', () => {
     const retry = at(55, { message: 'Key 7 does not meet the availability requirements' });
-    const records = [other(-9000), cause, code(55), retry, code(105)].toReversed();
+    const records = [other(-9000), cause, code(55), retry, code(2055)].toReversed();
     for (const name of ['text', 'Logs Insights, as CSV'] as const)
       assert.deepEqual(
         index(recordShapes[name](records)).failures.map(({ count }) => count),
@@ -255,8 +255,15 @@ describe('a failed call among lines whose times are close or equal', () => {
 
   it('keeps its cause in a tie that a sort has left as it was, although another error is near', () => {
     const earlier = at(-400, { message: 'Incorrect authentication credentials' });
-    const { failures } = index(recordShapes['Logs Insights, as CSV']([cause, code(5), earlier]));
-    assert.match(formatFailureTitle(failures.at(-1)!), /^C_SignInit: Key 7/);
+    const later = at(300, { message: 'C_Sign failed, returning 0x00000091' });
+    for (const records of [
+      [cause, code(5), earlier],
+      [later, cause, code(5), other(-9000)],
+    ]) {
+      const { failures } = index(recordShapes['Logs Insights, as CSV'](records));
+      const titles = failures.map((one) => formatFailureTitle(one)).join('\n');
+      assert.match(titles, /^C_SignInit: Key 7/m);
+    }
   });
 
   it('is one failure in a search result that is sorted by arrival, although a host is late', () => {
@@ -351,10 +358,10 @@ describe('a line of an application that has JSON', () => {
   });
 
   it('has a password masked on a later line of an indented error', () => {
-    const events = [{ message: first }, { errorMessage: 'bad config:\npassword: correct horse' }];
+    const events = [{ message: first }, { errorMessage: '"config" bad:\npassword: correct horse' }];
     assert.deepEqual(textsOf(index(JSON.stringify({ events }, undefined, 2))), [
       first,
-      'bad config:',
+      '"config" bad:',
       'password: ****',
     ]);
   });
