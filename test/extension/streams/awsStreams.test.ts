@@ -4,6 +4,7 @@ import { decodedViewUri, parseDecodedUri } from '../../../src/vscode/addresses/d
 import { FetchedStream } from '../../../src/vscode/streams/fetchedStream';
 import { type StreamStore, LoadedExtents } from '../../../src/vscode/streams/streamStore';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
+import { waitForWindow } from '../../../src/vscode/platform/windowTurn';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditText } from '../auditTexts';
@@ -226,18 +227,23 @@ describe('a stream of CloudWatch Logs', () => {
       });
 
     it('appends newer events without moving the cursor or the scroll position', async () => {
+      // A retry must not find the events of the first try.
+      address.stream += '-on';
       seededCount = 0;
       write(pageSize + 10);
       const editor = await vscode.window.showTextDocument(streamUri(address));
       const { document } = editor;
       const line = document.lineCount - 1;
       editor.selection = new vscode.Selection(line, 0, line, 0);
+      await waitForWindow();
       const [before] = editor.visibleRanges;
       write(pageSize + 20);
       await vscode.commands.executeCommand('cloudhsm.openNewerEvents');
       await waitForEvents(document, 10);
       assert.deepEqual(shownEvents(document), messages(events.slice(10, seededCount)));
-      assert.equal(editor.selection.active.line, line);
+      // VS Code reports that the text has pushed the cursor, and only then that it is back.
+      await waitForWindow();
+      await until('the cursor is back', () => editor.selection.active.line === line);
       assert.equal(editor.visibleRanges[0]?.start.line, before?.start.line);
 
       await vscode.commands.executeCommand('cloudhsm.openOlderEvents');
