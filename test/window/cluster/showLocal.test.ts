@@ -19,11 +19,12 @@ const disk = '(await navigator.storage.getDirectory())';
 
 describe('saving to the computer of a browser with Show Local', () => {
   let endpoint: Endpoint;
-  beforeEach(async () => {
+  // VS Code may reuse the document of a tab that has just closed, and that keeps its endpoint.
+  before(async () => {
     endpoint = await startEndpoint();
     endpoint.store.seed(`/aws/cloudhsm/${cluster}`, stream, labEntries(Date.UTC(2026, 2, 2), 20));
   });
-  afterEach(() => endpoint.stop());
+  after(() => endpoint.stop());
 
   const window = useWindow(() => ({
     settings: {
