@@ -163,6 +163,13 @@ describe('saving to the computer of a browser with Show Local', () => {
     );
   });
 
+  it('refuses to download a stream, and names the empty file', async () => {
+    await rowMenu(window(), stream, 'Download Stream…');
+    await chooseLocal('stream.log');
+    await window().notification(/only to a disk .* may have left an empty file, stream\.log\./);
+  });
+
+  // This comes last: the next test would close the tab while the new window still restores it.
   it('logs no error if the window closes before an export’s message is answered', async () => {
     const endedHosts = async () =>
       (await window().log.readHostLogs()).filter((text) => text.includes('exiting with code'));
@@ -176,11 +183,5 @@ describe('saving to the computer of a browser with Show Local', () => {
     for (const entry of await window().log.readOwnHostEntries())
       assert.doesNotMatch(entry, /Channel has been closed/);
     await window().log.assertNoErrors();
-  });
-
-  it('refuses to download a stream, and names the empty file', async () => {
-    await rowMenu(window(), stream, 'Download Stream…');
-    await chooseLocal('stream.log');
-    await window().notification(/only to a disk .* may have left an empty file, stream\.log\./);
   });
 });
