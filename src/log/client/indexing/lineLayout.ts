@@ -1,4 +1,5 @@
 /** Finds the records of indented JSON from the patterns of its lines, so that few bytes have to be read. */
+import { ByteText } from '../../syntax/byteText';
 import { findBrackets, JsonLayout, type JsonBracket } from '../lines/jsonLayout';
 import type { MatchedLines } from './lineMatcher';
 import type { LinePattern } from './linePattern';
@@ -13,7 +14,6 @@ interface LineSyntax {
 
 /** In an indented document, a plain line is one string member. See `plainId` in assembly/plainLines.ts. */
 const plainMember: LineSyntax = { brackets: [], mayNameField: false };
-const oneByte = new TextDecoder('latin1');
 const syntaxOfPatterns = new WeakMap<LinePattern, LineSyntax | undefined>();
 
 /** @param readText returns the lines, with one character for each byte */
@@ -68,7 +68,7 @@ function readSyntax(line: string): LineSyntax {
 /** Where the last of the least indented objects or arrays begins that have a line of their own; -1 for none. */
 export function findRecordLine(bytes: Uint8Array): number {
   let [start, least] = [-1, Infinity];
-  for (const { 0: line, index } of oneByte.decode(bytes).matchAll(/\n[ \t]*[[{](?=\r?\n)/g)) {
+  for (const { 0: line, index } of new ByteText(bytes).text.matchAll(/\n[ \t]*[[{](?=\r?\n)/g)) {
     if (line.length <= least) [start, least] = [index + 1, line.length];
   }
   return start;

@@ -25,9 +25,9 @@ export function findBrackets(text: string, from = 0, to = text.length): readonly
     const bracket = nextBracket.exec(part)?.[1];
     if (!bracket) continue;
     const at = nextBracket.lastIndex - 1;
-    const opening = beginsRecord(text, from + at) ? 'record' : 'field';
     const endsLine = at + 1 === part.length || part[at + 1] === '\r';
-    brackets.push({ at, role: bracket === '}' || bracket === ']' ? 'end' : opening, endsLine });
+    if (bracket === '}' || bracket === ']') brackets.push({ at, role: 'end', endsLine });
+    else brackets.push({ at, role: beginsRecord(text, from + at) ? 'record' : 'field', endsLine });
   }
   return brackets;
 }
