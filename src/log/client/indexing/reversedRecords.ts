@@ -1,10 +1,11 @@
 /** Turns the pieces of a log that is newest first into those of the same log, oldest first. */
 import { dayMs } from '../../time/units';
-import { isReturnCodeLine, lineRoleOf } from '../lineRoles';
+import { lineRoleOf } from '../lineRoles';
 import { ContextTracker } from '../lines/lineContext';
 import type { ClientPiece } from './clientPiece';
 import { RowLink } from './recordRows';
 import { isTraceRow, RowTimes } from './rowTimes';
+import { areTiesForward } from './tiedRecords';
 
 /** Some rows of a piece, in their new order. */
 interface PieceRun {
@@ -25,7 +26,8 @@ export function* reverseRecords(
 ): Generator<PieceRun & { readonly piece: ClientPiece }> {
   const contexts = new ContextTracker();
   let times: RowTimes | undefined;
-  for (const { index, rows } of listRuns(pieces, findTieOrder(pieces))) {
+  const ties = areTiesForward(pieces) ? 'forward' : findTraceOrder(pieces);
+  for (const { index, rows } of listRuns(pieces, ties)) {
     const source = pieces[index];
     if (source === undefined || rows.length === 0) continue;
     const piece = source.select(rows, { ...source.form, isNewestFirst: false });
@@ -91,40 +93,6 @@ function beginsRecord(
   if (!piece.hasOwnTime(row) && !piece.isWrapped(row)) return false;
   const isTied = Object.is(piece.columns.times[row], above?.columns.times[aboveRow]);
   return !(ties === 'traces' && isTied && isTraceRow(piece, row));
-}
-
-/** Compares the SDK's records of one thread that were sorted by the same time. A return code follows its cause. */
-function findTieOrder(pieces: readonly ClientPiece[]): TieOrder {
-  let balance = 0;
-  let above: { thread: number; printedMs: number; sortedMs: number; step: number } | undefined;
-  /** Whether the record above is a cause with its return code above it, or a return code with its cause above it. */
-  let isPaired = false;
-  let mayBeRetry = false;
-  for (const piece of pieces) {
-    const steps = piece.samples.map((line) =>
-      lineRoleOf(line)?.is === 'failure' ? Number(isReturnCodeLine(line)) : NaN,
-    );
-    for (let row = 0; row < piece.length; row++) {
-      if (piece.sample(row).kind !== 'record') continue;
-      const one = {
-        thread: piece.source(row),
-        printedMs: piece.timeMs(row) ?? NaN,
-        sortedMs: piece.wrapperTimeMs(row),
-        step: steps[piece.kinds[row] ?? 0] ?? NaN,
-      };
-      const isNext = one.thread === above?.thread && !piece.hasLink(row, RowLink.sameRecord);
-      const laterMs = one.printedMs - (above?.printedMs ?? NaN);
-      const step = one.step - (above?.step ?? NaN) || 0;
-      const isTied = isNext && one.sortedMs === above?.sortedMs;
-      if (isTied) balance += Math.sign(laterMs || step);
-      // The code above has its cause here, and only shared its time with a retry.
-      else if (isNext && mayBeRetry && step < 0) balance--;
-      mayBeRetry = isTied && laterMs === 0 && isPaired && step > 0;
-      isPaired = isNext && !isPaired && (step > 0 ? isTied : step < 0);
-      above = one;
-    }
-  }
-  return balance > 0 ? 'forward' : findTraceOrder(pieces);
 }
 
 /** Looks on which side of an exception, or of Python's heading, the frames are. */

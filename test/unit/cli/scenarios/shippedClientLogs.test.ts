@@ -253,12 +253,44 @@ describe('a failed call among lines whose times are close or equal', () => {
       );
   });
 
+  it('keeps its cause whatever other threads log between the lines of its call', () => {
+    const [login, signing] = [
+      ['Incorrect authentication credentials', 'C_Login failed, returning 0x000000a0'],
+      [
+        'Key 7 does not meet the availability requirements',
+        'C_SignInit failed, returning 0x00000006',
+      ],
+    ] as const;
+    const gaps = fc.constantFrom(0, 1, 50, 2000);
+    const calls = fc.array(fc.tuple(fc.constantFrom(login, signing), gaps, gaps), { maxLength: 4 });
+    fc.assert(
+      fc.property(calls, calls, (...threads) => {
+        const records = threads.flatMap((ofThread, thread) => {
+          let ms = 0;
+          return ofThread.flatMap(([[reason, result], pauseMs, callMs]) => [
+            at((ms += pauseMs), { thread, message: reason }),
+            at((ms += callMs), { thread, message: result }),
+          ]);
+        });
+        const log = [other(-9000), ...records, other(30), other(99_000)].sort(
+          (one, next) => one.timeMs - next.timeMs,
+        );
+        assert.deepEqual(
+          factsOf(index(recordShapes.text(log.toReversed()))),
+          factsOf(index(recordShapes.text(log))),
+        );
+      }),
+      { numRuns: caseCount(100) },
+    );
+  });
+
   it('keeps its cause in a tie that a sort has left as it was, although another error is near', () => {
-    const earlier = at(-400, { message: 'Incorrect authentication credentials' });
-    const later = at(300, { message: 'C_Sign failed, returning 0x00000091' });
+    const earlierCause = { message: 'Incorrect authentication credentials' };
+    const laterCall = { message: 'C_Sign failed, returning 0x00000091' };
     for (const records of [
-      [cause, code(5), earlier],
-      [later, cause, code(5), other(-9000)],
+      [cause, code(5), at(-400, earlierCause)],
+      [at(300, laterCall), cause, code(5), other(-9000)],
+      [at(60_000, laterCall), cause, code(5), at(-60_000, earlierCause)],
     ]) {
       const { failures } = index(recordShapes['Logs Insights, as CSV'](records));
       const titles = failures.map((one) => formatFailureTitle(one)).join('\n');
