@@ -337,12 +337,22 @@ export function exportedLine(line: string, previous: string): string {
 /** Whether a line of an indented export is a message that `unwrapRecords` would not find. */
 function isOtherMessage(line: string): boolean {
   const [, , name = '', text = ''] = stringMember.exec(line) ?? [];
-  // Secrets are masked line by line.
-  if (errorMember.test(line)) return line.includes('\\n') && findJsonMessages(line).length === 0;
+  if (errorMember.test(line)) return hasErrorLines(line) && findJsonMessages(line).length === 0;
   if (name === 'value' || !text.includes(' ')) return false;
   const isTimed = stripHeaderTime(text) !== text;
   const isMessage = otherMessageName.test(name) || (isTimed && !isSecretName(name));
   return isMessage && /\p{L}{4}/u.test(text) && findJsonMessages(line).length === 0;
+}
+
+/**
+ * Whether an error member must be split, because secrets are masked line by line. One line of JSON stays whole, or only
+ * its `message` would be left.
+ */
+function hasErrorLines(member: string): boolean {
+  if (!member.includes('\\n')) return false;
+  const [, value] = member.matchAll(jsonString);
+  const { text } = readJsonString(value?.[1] ?? '', 0);
+  return !isJsonLine(text) || text.trim().includes('\n');
 }
 
 function isSecretName(name: string): boolean {

@@ -398,6 +398,15 @@ describe('a line of an application that has JSON', () => {
     ]);
   });
 
+  it('keeps every member of an answer that an indented error quotes', () => {
+    const answer = (cause: string) => JSON.stringify({ message: 'Forbidden', cause });
+    for (const error of [`${answer('key 7 is locked')}\n`, answer('key 7 is locked\nsince noon')]) {
+      const events = [{ message: first }, { error }];
+      const [, text] = textsOf(index(JSON.stringify({ events }, undefined, 2)));
+      assert.match(text!, /Forbidden.*key 7 is locked/);
+    }
+  });
+
   it('is unwrapped from its container’s record after a prefix, although a label is called level', () => {
     const record = { log: 'Signed', stream: 'stdout', labels: { level: 'gold' } };
     const text = `${first}\n${partsAt(1).time} web/1 ${JSON.stringify(record)}`;
