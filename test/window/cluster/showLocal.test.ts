@@ -169,7 +169,6 @@ describe('saving to the computer of a browser with Show Local', () => {
     await window().notification(/only to a disk .* may have left an empty file, stream\.log\./);
   });
 
-  // This comes last: the next test would close the tab while the new window still restores it.
   it('logs no error if the window closes before an export’s message is answered', async () => {
     const endedHosts = async () =>
       (await window().log.readHostLogs()).filter((text) => text.includes('exiting with code'));
@@ -180,6 +179,7 @@ describe('saving to the computer of a browser with Show Local', () => {
     await window().notification('20 events are in last.csv');
     await window().reload();
     await until('the old host has ended', async () => (await endedHosts()).length > before.length);
+    await explorer.waitForCoverage(/20 events/);
     for (const entry of await window().log.readOwnHostEntries())
       assert.doesNotMatch(entry, /Channel has been closed/);
     await window().log.assertNoErrors();
