@@ -3,6 +3,7 @@ import { plainNote, readRestAction, warningNote } from '../explorerModel/pageNot
 import type { PageAction, PageNote } from '../explorerModel/viewModel';
 import { type Search, searchesForUser } from '../../log/search/search';
 import { printable } from '../../log/text/printable';
+import { formatInteger } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
 import { maxSearchResults } from '../../sources/search/logSearch';
 import { liveCost } from '../../sources/tail/livePolicy';
@@ -61,7 +62,7 @@ export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNot
           ? l10n.t('An event arrived late and is listed at its original time, {0}.', time)
           : l10n.t(
               '{0} events arrived late and are listed at their original times, the last at {1}.',
-              late.count,
+              formatInteger(late.count),
               time,
             ),
       ),
@@ -100,7 +101,7 @@ export function unreadNotes(
         warningNote(
           l10n.t(
             'The search of that time stopped at {0} events. Narrow it.',
-            maxSearchResults.toLocaleString('en-US'),
+            formatInteger(maxSearchResults),
           ),
         ),
         ...(lacksCommands ? [warningNote(onlyNamed)] : []),

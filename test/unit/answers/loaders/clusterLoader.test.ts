@@ -357,7 +357,11 @@ describe('the notes on a tail', () => {
       /Above 500 events/,
     ],
     ['that late events may be missing', { state: { ...live, tooBusy: 'Too busy.' } }, /Too busy/],
-    ['late events', { state: live, late: { count: 2, lastMs: 0 } }, /2 events arrived late.*1970/],
+    [
+      'late events',
+      { state: live, late: { count: 2000, lastMs: 0 } },
+      /2,000 events arrived late.*1970/,
+    ],
   ] as const) {
     it(`mention ${what}`, () => {
       assert.match(
