@@ -5,19 +5,31 @@ import type { ClientLine } from '../lines/clientLine';
 import type { ClientPiece } from './clientPiece';
 import { RowLink } from './recordRows';
 
-/** A call that fails logs its cause, and then its return code. */
-type CallPart = 'cause' | 'code' | undefined;
-
 interface SortedRecord {
-  readonly part: CallPart;
+  /** A call that fails logs its cause, and then its return code. */
+  readonly part: 'cause' | 'code' | undefined;
   readonly printedMs: number;
   readonly sortedMs: number;
 }
 
-/** A return code that is further from a cause says nothing about the order. */
-const maxCallMs = 30 * secondMs;
+/** The first and the last in the file of a thread's records that were sorted by one time. They may be the same. */
+interface Tie {
+  readonly top: SortedRecord;
+  bottom: SortedRecord;
+}
 
-/** Each tie within a thread has one vote. */
+/** The tie of a thread that is being read, and the one above it, which is later in time. */
+interface ThreadTies {
+  readonly tie: Tie;
+  readonly later?: Tie | undefined;
+}
+
+const maxPromptMs = 100;
+const maxSlowMs = 30 * secondMs;
+/** What a cause with its return code is worth. Two slow calls outweigh a prompt one, and two remote ones do not. */
+const callWeights = { prompt: 5, slow: 4, remote: 2 } as const;
+
+/** Whether the ties, read from the top, fit the printed times and pair causes with return codes better than reversed. */
 export function areTiesForward(pieces: readonly ClientPiece[]): boolean {
   const threads = new Map<number, ThreadTies>();
   let balance = 0;
@@ -30,42 +42,42 @@ export function areTiesForward(pieces: readonly ClientPiece[]): boolean {
         printedMs: piece.timeMs(row) ?? NaN,
         sortedMs: piece.wrapperTimeMs(row),
       };
-      const thread = threads.get(piece.source(row));
       // No sort moves the lines within one wrapper.
-      if (thread === undefined || piece.hasLink(row, RowLink.sameRecord))
-        threads.set(piece.source(row), new ThreadTies(record));
-      else balance += thread.vote(record);
+      const isWithin = piece.hasLink(row, RowLink.sameRecord);
+      const above = isWithin ? undefined : threads.get(piece.source(row));
+      if (above?.tie.bottom.sortedMs === record.sortedMs) {
+        balance += weighStep(above.tie.bottom, record);
+        above.tie.bottom = record;
+        continue;
+      }
+      if (above !== undefined) balance += weighBorder(above);
+      threads.set(piece.source(row), { tie: { top: record, bottom: record }, later: above?.tie });
     }
   }
+  for (const thread of threads.values()) balance += weighBorder(thread);
   return balance > 0;
 }
 
-function callPartOf(line: ClientLine): CallPart {
+function callPartOf(line: ClientLine): SortedRecord['part'] {
   if (lineRoleOf(line)?.is !== 'failure') return undefined;
   return isReturnCodeLine(line) ? 'code' : 'cause';
 }
 
-/** Follows the records of one thread from the top of the file. */
-class ThreadTies {
-  /** Whether the record above is of the same call as the one above it. */
-  private isPaired = false;
-  /** Whether the last tie had a cause above a return code, although that cause has another code. */
-  private mayBeRetry = false;
+/** How much better two neighbours in a tie read forward than reversed. */
+function weighStep(above: SortedRecord, below: SortedRecord): number {
+  const byTime = Math.sign(below.printedMs - above.printedMs) * callWeights.prompt;
+  return byTime || weighCall(above, below) - weighCall(below, above);
+}
 
-  constructor(private above: SortedRecord) {}
+/** How much better a tie leads into the later one forward than reversed. */
+function weighBorder({ tie, later }: ThreadTies): number {
+  if (later === undefined) return 0;
+  return weighCall(tie.bottom, later.top) - weighCall(tie.top, later.bottom);
+}
 
-  /** @returns 1 for forward, -1 for reversed, 0 if the record shows neither */
-  vote(record: SortedRecord): number {
-    const { above, isPaired, mayBeRetry } = this;
-    const laterMs = record.printedMs - above.printedMs;
-    const isTied = record.sortedMs === above.sortedMs;
-    const isForwardCall = isTied && above.part === 'cause' && record.part === 'code';
-    const isReversedCall = above.part === 'code' && record.part === 'cause' && -laterMs < maxCallMs;
-    this.above = record;
-    this.isPaired = !isPaired && (isForwardCall || isReversedCall);
-    this.mayBeRetry = isPaired && isForwardCall && laterMs === 0;
-    if (isTied) return Math.sign(laterMs) || Number(isForwardCall) - Number(isReversedCall);
-    // Both records of the last tie belong to other calls, so its vote is taken back.
-    return mayBeRetry && isReversedCall ? -1 : 0;
-  }
+function weighCall(first: SortedRecord, next: SortedRecord): number {
+  if (first.part !== 'cause' || next.part !== 'code') return 0;
+  const tookMs = next.printedMs - first.printedMs;
+  if (tookMs > maxSlowMs) return callWeights.remote;
+  return tookMs > maxPromptMs ? callWeights.slow : callWeights.prompt;
 }

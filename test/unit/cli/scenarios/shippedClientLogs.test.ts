@@ -245,12 +245,24 @@ describe('a failed call among lines whose times are close or equal', () => {
 
   it('is one failure, twice, if a retry shares its time with the return code before', () => {
     const retry = at(55, { message: 'Key 7 does not meet the availability requirements' });
-    const records = [other(-9000), cause, code(55), retry, code(2055)].toReversed();
-    for (const name of ['text', 'Logs Insights, as CSV'] as const)
-      assert.deepEqual(
-        index(recordShapes[name](records)).failures.map(({ count }) => count),
-        [2],
-      );
+    for (const records of [
+      [other(-9000), cause, code(55), retry, code(2055)].toReversed(),
+      [other(-9000), cause, code(55), retry, code(40_055)].toReversed(),
+      [code(56), code(55), retry, cause, other(-9000)],
+    ]) {
+      for (const name of ['text', 'Logs Insights, as CSV'] as const)
+        assert.deepEqual(
+          index(recordShapes[name](records)).failures.map(({ count }) => count),
+          [2],
+        );
+    }
+  });
+
+  it('gives no cause to the call before, which has none, although both share a time', () => {
+    const before = at(5, { message: 'C_Login failed, returning 0x000000a0' });
+    const { failures } = index(recordShapes.text([other(9000), code(55), cause, before]));
+    const titles = failures.map((one) => formatFailureTitle(one)).join('\n');
+    assert.match(titles, /^C_Login failed.*\nC_SignInit: Key 7/);
   });
 
   it('keeps its cause whatever other threads log between the lines of its call', () => {
