@@ -345,14 +345,16 @@ function isOtherMessage(line: string): boolean {
 }
 
 /**
- * Whether an error member must be split, because secrets are masked line by line. One line of JSON stays whole, or only
- * its `message` would be left.
+ * Whether an error member must be split, because secrets are masked line by line. Of one line of JSON that would leave
+ * only its `message`, so it stays whole unless the lines in its strings have a secret.
  */
 function hasErrorLines(member: string): boolean {
   if (!member.includes('\\n')) return false;
   const [, value] = member.matchAll(jsonString);
   const { text } = readJsonString(value?.[1] ?? '', 0);
-  return !isJsonLine(text) || text.trim().includes('\n');
+  if (!isJsonLine(text) || text.trim().includes('\n')) return true;
+  const lines = text.replaceAll('\\r', '').replaceAll('\\n', '\n');
+  return maskSecrets(lines) !== lines;
 }
 
 function isSecretName(name: string): boolean {

@@ -410,6 +410,15 @@ describe('a line of an application that has JSON', () => {
     ]);
   });
 
+  it('has a password masked in a script within the answer that an indented error quotes', () => {
+    for (const message of ['ran\nloginHSM CU alice hunter2', 'bad\r\npassword:\r\n  hunter2']) {
+      const events = [{ message: first }, { error: JSON.stringify({ message }) }];
+      const text = textsOf(index(JSON.stringify({ events }, undefined, 2))).join('\n');
+      assert.match(text, /\*{4}$/);
+      assert.doesNotMatch(text, /hunter2/);
+    }
+  });
+
   it('keeps every member of an answer that an indented error quotes', () => {
     const answer = (cause: string) => JSON.stringify({ message: 'Forbidden', cause });
     for (const error of [`${answer('key 7 is locked')}\n`, answer('key 7 is locked\nsince noon')]) {
