@@ -26,13 +26,18 @@ interface ThreadTies {
 
 const maxPromptMs = 100;
 const maxSlowMs = 30 * secondMs;
-/** What a cause with its return code is worth. Two slow calls outweigh a prompt one, and two remote ones do not. */
-const callWeights = { prompt: 5, slow: 4, remote: 2 } as const;
+/** What a cause with its return code is worth. The number of calls counts, and their promptness only breaks a draw. */
+const callWeights = { prompt: 1000, slow: 999 } as const;
 
-/** Whether the ties, read from the top, fit the printed times and pair causes with return codes better than reversed. */
+/**
+ * The printed times decide. Where they are equal too, ties are forward only if one has a cause above a return code,
+ * and that order pairs more calls.
+ */
 export function areTiesForward(pieces: readonly ClientPiece[]): boolean {
   const threads = new Map<number, ThreadTies>();
-  let balance = 0;
+  let byTimes = 0;
+  let byCalls = 0;
+  let hasForwardCall = false;
   for (const piece of pieces) {
     const parts = piece.samples.map(callPartOf);
     for (let row = 0; row < piece.length; row++) {
@@ -46,27 +51,24 @@ export function areTiesForward(pieces: readonly ClientPiece[]): boolean {
       const isWithin = piece.hasLink(row, RowLink.sameRecord);
       const above = isWithin ? undefined : threads.get(piece.source(row));
       if (above?.tie.bottom.sortedMs === record.sortedMs) {
-        balance += weighStep(above.tie.bottom, record);
+        const { bottom } = above.tie;
+        byTimes += Math.sign(record.printedMs - bottom.printedMs) || 0;
+        byCalls += weighCall(bottom, record) - weighCall(record, bottom);
+        hasForwardCall ||= weighCall(bottom, record) > 0;
         above.tie.bottom = record;
         continue;
       }
-      if (above !== undefined) balance += weighBorder(above);
+      if (above !== undefined) byCalls += weighBorder(above);
       threads.set(piece.source(row), { tie: { top: record, bottom: record }, later: above?.tie });
     }
   }
-  for (const thread of threads.values()) balance += weighBorder(thread);
-  return balance > 0;
+  for (const thread of threads.values()) byCalls += weighBorder(thread);
+  return byTimes === 0 ? hasForwardCall && byCalls > 0 : byTimes > 0;
 }
 
 function callPartOf(line: ClientLine): SortedRecord['part'] {
   if (lineRoleOf(line)?.is !== 'failure') return undefined;
   return isReturnCodeLine(line) ? 'code' : 'cause';
-}
-
-/** How much better two neighbours in a tie read forward than reversed. */
-function weighStep(above: SortedRecord, below: SortedRecord): number {
-  const byTime = Math.sign(below.printedMs - above.printedMs) * callWeights.prompt;
-  return byTime || weighCall(above, below) - weighCall(below, above);
 }
 
 /** How much better a tie leads into the later one forward than reversed. */
@@ -78,6 +80,6 @@ function weighBorder({ tie, later }: ThreadTies): number {
 function weighCall(first: SortedRecord, next: SortedRecord): number {
   if (first.part !== 'cause' || next.part !== 'code') return 0;
   const tookMs = next.printedMs - first.printedMs;
-  if (tookMs > maxSlowMs) return callWeights.remote;
+  if (tookMs > maxSlowMs) return 0;
   return tookMs > maxPromptMs ? callWeights.slow : callWeights.prompt;
 }

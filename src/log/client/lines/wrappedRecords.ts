@@ -346,14 +346,16 @@ function isOtherMessage(line: string): boolean {
 
 /**
  * Whether an error member must be split, because secrets are masked line by line. Of one line of JSON that would leave
- * only its `message`, so it stays whole unless the lines in its strings have a secret.
+ * only its `message`, so it stays whole unless that has a secret.
  */
 function hasErrorLines(member: string): boolean {
   if (!member.includes('\\n')) return false;
   const [, value] = member.matchAll(jsonString);
   const { text } = readJsonString(value?.[1] ?? '', 0);
   if (!isJsonLine(text) || text.trim().includes('\n')) return true;
-  const lines = text.replaceAll('\\r', '').replaceAll('\\n', '\n');
+  const lines = unwrapRecords(text.trim())
+    .map((one) => one.text)
+    .join('\n');
   return maskSecrets(lines) !== lines;
 }
 

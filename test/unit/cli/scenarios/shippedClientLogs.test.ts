@@ -243,12 +243,12 @@ describe('a failed call among lines whose times are close or equal', () => {
       await assertOneFailure(recordShapes[name](longer.toReversed()));
   });
 
-  it('is one failure, twice, if a retry shares its time with the return code before', () => {
+  it('is one failure, twice, if a retry follows at once', () => {
     const retry = at(55, { message: 'Key 7 does not meet the availability requirements' });
     for (const records of [
       [other(-9000), cause, code(55), retry, code(2055)].toReversed(),
       [other(-9000), cause, code(55), retry, code(40_055)].toReversed(),
-      [code(56), code(55), retry, cause, other(-9000)],
+      [retry, code(55), cause, code(5), other(-9000)],
     ]) {
       for (const name of ['text', 'Logs Insights, as CSV'] as const)
         assert.deepEqual(
@@ -265,6 +265,23 @@ describe('a failed call among lines whose times are close or equal', () => {
     assert.match(titles, /^C_Login failed.*\nC_SignInit: Key 7/);
   });
 
+  it('is not paired with the calls on both sides of it, which each lack a line', () => {
+    const earlier = at(4, { message: 'Incorrect authentication credentials' });
+    const later = at(55, { message: 'C_Sign failed, returning 0x00000091' });
+    const log = [other(-9000), earlier, cause, code(5), later];
+    assert.deepEqual(
+      factsOf(index(recordShapes.text(log.toReversed()))),
+      factsOf(index(recordShapes.text(log))),
+    );
+  });
+
+  it('is read by its printed times, whatever the order of causes and return codes suggests', () => {
+    const before = at(5, { message: 'C_Login failed, returning 0x000000a0' });
+    const tie = [before, cause, code(7)].map(({ text }) => ({ text, timeMs: cause.timeMs }));
+    const text = recordShapes['Logs Insights, as CSV']([other(9000), ...tie, other(-9000)]);
+    assert.match(formatFailureTitle(index(text).failures.at(-1)!), /^C_SignInit: Key 7/);
+  });
+
   it('keeps its cause whatever other threads log between the lines of its call', () => {
     const [login, signing] = [
       ['Incorrect authentication credentials', 'C_Login failed, returning 0x000000a0'],
@@ -274,7 +291,7 @@ describe('a failed call among lines whose times are close or equal', () => {
       ],
     ] as const;
     const gaps = fc.constantFrom(0, 1, 50, 2000);
-    const calls = fc.array(fc.tuple(fc.constantFrom(login, signing), gaps, gaps), { maxLength: 4 });
+    const calls = fc.array(fc.tuple(fc.constantFrom(login, signing), gaps, gaps), { maxLength: 8 });
     fc.assert(
       fc.property(calls, calls, (...threads) => {
         const records = threads.flatMap((ofThread, thread) => {
@@ -411,7 +428,11 @@ describe('a line of an application that has JSON', () => {
   });
 
   it('has a password masked in a script within the answer that an indented error quotes', () => {
-    for (const message of ['ran\nloginHSM CU alice hunter2', 'bad\r\npassword:\r\n  hunter2']) {
+    for (const message of [
+      'ran\nloginHSM CU alice hunter2',
+      'bad\r\npassword:\r\n  hunter2',
+      'ran\n\tloginHSM CU alice hunter2',
+    ]) {
       const events = [{ message: first }, { error: JSON.stringify({ message }) }];
       const text = textsOf(index(JSON.stringify({ events }, undefined, 2))).join('\n');
       assert.match(text, /\*{4}$/);
