@@ -346,17 +346,26 @@ function isOtherMessage(line: string): boolean {
 
 /**
  * Whether an error member must be split, because secrets are masked line by line. Of one line of JSON that would leave
- * only its `message`, so it stays whole unless that has a secret.
+ * only its `message`, so it stays whole unless it has a secret.
  */
 function hasErrorLines(member: string): boolean {
   if (!member.includes('\\n')) return false;
-  const [, value] = member.matchAll(jsonString);
-  const { text } = readJsonString(value?.[1] ?? '', 0);
-  if (!isJsonLine(text) || text.trim().includes('\n')) return true;
-  const lines = unwrapRecords(text.trim())
-    .map((one) => one.text)
-    .join('\n');
-  return maskSecrets(lines) !== lines;
+  const [, text = ''] = readJsonStrings(member);
+  const isOneRecord = isJsonLine(text) && !text.trim().includes('\n');
+  return !isOneRecord || tryParseJson(text) === undefined || hasSecret(text);
+}
+
+/** Also looks into the strings of JSON, however often it is nested. */
+function hasSecret(text: string): boolean {
+  const lines = text.replaceAll(/\r\n?/g, '\n');
+  return (
+    maskSecrets(lines) !== lines || (isJsonLine(text) && readJsonStrings(text).some(hasSecret))
+  );
+}
+
+/** The names and the values. */
+function readJsonStrings(json: string): readonly string[] {
+  return [...json.matchAll(jsonString)].map(([, escaped = '']) => readJsonString(escaped, 0).text);
 }
 
 function isSecretName(name: string): boolean {

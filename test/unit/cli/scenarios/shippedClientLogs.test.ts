@@ -275,7 +275,7 @@ describe('a failed call among lines whose times are close or equal', () => {
     );
   });
 
-  it('is read by its printed times, whatever the order of causes and return codes suggests', () => {
+  it('is read by its printed times if causes and return codes leave the order open', () => {
     const before = at(5, { message: 'C_Login failed, returning 0x000000a0' });
     const tie = [before, cause, code(7)].map(({ text }) => ({ text, timeMs: cause.timeMs }));
     const text = recordShapes['Logs Insights, as CSV']([other(9000), ...tie, other(-9000)]);
@@ -437,6 +437,17 @@ describe('a line of an application that has JSON', () => {
       const text = textsOf(index(JSON.stringify({ events }, undefined, 2))).join('\n');
       assert.match(text, /\*{4}$/);
       assert.doesNotMatch(text, /hunter2/);
+    }
+  });
+
+  it('shows only the message of a quoted answer if another member has a password', () => {
+    for (const cause of ['ran\nloginHSM CU alice hunter2', 'HSM_PASSWORD hunter2\nfailed']) {
+      const events = [
+        { message: first },
+        { error: JSON.stringify({ message: 'Forbidden', cause }) },
+      ];
+      const texts = textsOf(index(JSON.stringify({ events }, undefined, 2)));
+      assert.deepEqual(texts, [first, 'Forbidden']);
     }
   });
 
