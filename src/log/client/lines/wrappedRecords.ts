@@ -293,6 +293,9 @@ const messageField = /(?:"@message"|(?:^|"field" ?: {0,2})"log"),$/;
 const stringMember = /^(\s*)"([^"]{1,64})"(?= ?: {0,2}"([^"]*))/;
 /** Only its name makes such a line an error, so it stays whole. */
 const errorMember = /^\s*"(?:err|error(?:_?(?:msg|message))?|exception|reason)" ?: {0,2}"[^"]/i;
+/** A string, possibly truncated. To look for its closing quote from each escaped one would take quadratic time. */
+const openString = /"([^"\\]*(?:\\.[^"\\]*)*)"?/gs;
+const maxQuoteDepth = 8;
 /** OpenTelemetry calls the text of a message `stringValue`, and that of each attribute too. */
 const bodyStart = /^\s*"body" ?: {0,2}\{\s*$/;
 /** Where other loggers and stores keep a line. The rest of a record, such as a command line or a header, may be secret. */
@@ -352,20 +355,18 @@ function hasErrorLines(member: string): boolean {
   if (!member.includes('\\n')) return false;
   const [, text = ''] = readJsonStrings(member);
   const isOneRecord = isJsonLine(text) && !text.trim().includes('\n');
-  return !isOneRecord || tryParseJson(text) === undefined || hasSecret(text);
+  return !isOneRecord || tryParseJson(text) === undefined || mayHaveSecret(text);
 }
 
-/** Also looks into the strings of JSON, however often it is nested. */
-function hasSecret(text: string): boolean {
+/** Also looks into quoted strings, and into those that they quote. */
+function mayHaveSecret(text: string, depth = 0): boolean {
   const lines = text.replaceAll(/\r\n?/g, '\n');
-  return (
-    maskSecrets(lines) !== lines || (isJsonLine(text) && readJsonStrings(text).some(hasSecret))
-  );
+  if (depth > maxQuoteDepth || maskSecrets(lines) !== lines) return true;
+  return readJsonStrings(text).some((one) => mayHaveSecret(one, depth + 1));
 }
 
-/** The names and the values. */
-function readJsonStrings(json: string): readonly string[] {
-  return [...json.matchAll(jsonString)].map(([, escaped = '']) => readJsonString(escaped, 0).text);
+function readJsonStrings(text: string): readonly string[] {
+  return [...text.matchAll(openString)].map(([, escaped = '']) => readJsonString(escaped, 0).text);
 }
 
 function isSecretName(name: string): boolean {

@@ -441,7 +441,9 @@ describe('a line of an application that has JSON', () => {
   });
 
   it('shows only the message of a quoted answer if another member has a password', () => {
-    for (const cause of ['ran\nloginHSM CU alice hunter2', 'HSM_PASSWORD hunter2\nfailed']) {
+    const script = 'ran\nloginHSM CU alice hunter2';
+    const truncated = JSON.stringify([script]).slice(0, -2);
+    for (const cause of [script, truncated, 'HSM_PASSWORD hunter2\nfailed']) {
       const events = [
         { message: first },
         { error: JSON.stringify({ message: 'Forbidden', cause }) },
