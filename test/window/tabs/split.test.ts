@@ -35,10 +35,13 @@ describe('an explorer’s tab that is split', () => {
     await explorer.waitForCoverage(/^16 events/);
   }
 
-  /** VS Code polls for the focus of a page, so it notices a click there late. */
-  function waitForActiveGroup(index: number): Promise<void> {
-    const groups = window().page.locator('.editor-group-container');
-    return groups.nth(index).and(window().page.locator('.active')).waitFor();
+  /** VS Code polls for the focus of a page, so it notices a click there late, or not at all just after a split. */
+  function activateGroup(index: number): Promise<void> {
+    const group = window().page.locator('.editor-group-container').nth(index);
+    return until(`the editor group ${index} is active`, async () => {
+      await group.locator('.tab .label-name').click();
+      return group.and(window().page.locator('.active')).isVisible();
+    });
   }
 
   const split = () => window().runCommand('View: Split Editor Right');
@@ -53,9 +56,9 @@ describe('an explorer’s tab that is split', () => {
     await right!.getByRole('tab', { name: /^Events/ }).click();
     await right!.locator('.ask input').fill('login');
     await right!.locator('.coverage', { hasText: /^16 events/ }).waitFor();
-    await waitForActiveGroup(1);
+    await activateGroup(1);
     await left!.getByRole('tab', { name: /^Keys/ }).click();
-    await waitForActiveGroup(0);
+    await activateGroup(0);
     await split();
     await waitForPages('Keys: logout', 'Keys: logout', 'Events: login');
     await window().reload();
