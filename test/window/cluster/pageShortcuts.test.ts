@@ -6,8 +6,10 @@ import { takePicture } from '../pictures';
 import { modifier, shortcuts } from '../shortcuts';
 import { rowAction } from '../treeActions';
 import { useWindow } from '../useWindow';
+import { ignoreTimeout } from '../vscodeWindow';
 
 const cluster = 'cluster-sampledemo2';
+const retryMs = 2000;
 
 describe('VS Code’s shortcuts in the pages @mac', () => {
   const window = useWindow();
@@ -70,7 +72,14 @@ describe('VS Code’s shortcuts in the pages @mac', () => {
     const selected = explorer.page.locator('.inventory:visible .entry[aria-selected="true"]');
     const first = await selected.textContent();
     await grid.press(`${modifier}+PageDown`);
-    await assertOpensPrompt(grid, shortcuts.palette);
+    // The palette shows that VS Code has the keys. Changing the tab focuses the page late, which can close it.
+    await until('the palette opens', async () => {
+      await grid.press(shortcuts.palette);
+      return prompt()
+        .waitFor({ timeout: retryMs })
+        .then(() => true, ignoreTimeout);
+    });
+    await window().closePrompts();
     assert.equal(await selected.textContent(), first);
   });
 
