@@ -1,8 +1,10 @@
 import { writeFile } from 'node:fs/promises';
-import { basename } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { ScratchFile } from '../files/scratchFile';
+import { TemporaryPath } from '../files/temporaryPath';
+import { renameFile } from '../files/writing/renameFile';
 import { assertReplaceable, replaceFile } from '../files/writing/replaceFile';
 import { HumanError } from '../humanError';
 import type { KnownStream } from '../model/logGroup';
@@ -10,7 +12,10 @@ import { joinMessages } from '../model/storedEvents';
 import { allTime } from '../model/timeRange';
 import { OrderedFetch, type RangeRequest } from './orderedFetch';
 
-type DownloadRequest = Omit<RangeRequest, 'streams' | 'range' | 'last'>;
+interface DownloadRequest extends Omit<RangeRequest, 'streams' | 'range' | 'last'> {
+  /** Chooses the file's path in the same folder once it is complete, as the first may be taken by then. */
+  readonly choosePath?: (() => Promise<string>) | undefined;
+}
 
 /** Bytes that are copied at a time. Other work, such as Cancel, runs in between. */
 const chunkLength = 1 << 18;
@@ -30,10 +35,7 @@ export async function downloadToFile(
   try {
     assertReplaceable(file);
     const count = await fetchInto(text, stream, request);
-    await replaceFile(file, async (temporary) => {
-      await writeFile(temporary, readChunks(text), { signal: request.signal, flush: true });
-      request.signal.throwIfAborted();
-    });
+    await saveText(text, file, request);
     return count;
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
@@ -41,6 +43,27 @@ export async function downloadToFile(
     throw new HumanError(message, error.remedy, error);
   } finally {
     text.close();
+  }
+}
+
+async function saveText(
+  text: ScratchFile,
+  file: string,
+  { signal, choosePath }: DownloadRequest,
+): Promise<void> {
+  const write = async (temporary: string): Promise<void> => {
+    await writeFile(temporary, readChunks(text), { signal, flush: true });
+    signal.throwIfAborted();
+  };
+  if (choosePath === undefined) return replaceFile(file, write);
+  const unfinished = new TemporaryPath(() =>
+    join(dirname(file), `${crypto.randomUUID()}.unfinished`),
+  );
+  try {
+    await replaceFile(unfinished.path, write);
+    await renameFile(unfinished.path, await choosePath());
+  } finally {
+    unfinished.remove();
   }
 }
 

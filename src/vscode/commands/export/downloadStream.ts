@@ -52,11 +52,14 @@ async function downloadSeveral(
   if (folder.scheme !== 'file') throw new HumanError(otherDiskMessage(), 'retry');
   const saved: string[] = [];
   for (const node of nodes) {
-    const target = await findUnusedFile(
-      vscode.Uri.joinPath(folder, safeFileName(fileNameOf(node))),
-    );
+    const wanted = vscode.Uri.joinPath(folder, safeFileName(fileNameOf(node)));
+    let target = await findUnusedFile(wanted);
+    const choosePath = async (): Promise<string> => {
+      target = await findUnusedFile(wanted);
+      return target.fsPath;
+    };
     try {
-      if ((await download(context, node, target)) === undefined) break;
+      if ((await download(context, node, target, choosePath)) === undefined) break;
       saved.push(baseName(target));
     } catch (error) {
       if (!(error instanceof HumanError)) throw error;
@@ -91,6 +94,7 @@ async function download(
   context: CommandContext,
   node: StreamNode,
   target: vscode.Uri,
+  choosePath?: () => Promise<string>,
 ): Promise<number | undefined> {
   const { stream } = node;
   const source = context.sourceOf(connectionNodeOf(node).name);
@@ -101,6 +105,7 @@ async function download(
         return await downloadToFile(stream, target.fsPath, {
           source,
           signal,
+          choosePath,
           onProgress: ({ events, pages, pagesLeft = Infinity }) =>
             progress(
               pages / (pages + pagesLeft + 1),

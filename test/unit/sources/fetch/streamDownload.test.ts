@@ -37,6 +37,22 @@ describe('downloading a stream', () => {
     await assertFolderHolds(entries.map(({ message }) => `${message.trimEnd()}\n\n`).join(''));
   });
 
+  it('asks for a free name only when the text is written, and leaves no other file', async () => {
+    const free = path.join(folder.path, 'hsm-2.log');
+    let written = '';
+    const choosePath = async (): Promise<string> => {
+      const unfinished = (await readdir(folder.path)).find((name) => name !== 'hsm.log');
+      written = await readFile(path.join(folder.path, unfinished!), 'utf8');
+      return free;
+    };
+    const { signal } = new AbortController();
+    await downloadToFile(stream, file, { source, signal, choosePath });
+    assert.deepEqual((await readdir(folder.path)).sort(), ['hsm-2.log', 'hsm.log']);
+    assert.equal(await readFile(file, 'utf8'), 'earlier');
+    assert.equal(await readFile(free, 'utf8'), written);
+    assert.ok(written.includes(entries.at(-1)!.message.trim()));
+  });
+
   for (const failing of [1, 9]) {
     it(`keeps the file, and gives the cause and its remedy, if request ${failing} fails`, async () => {
       source.beforePage = (count) => {
