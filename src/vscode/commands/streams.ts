@@ -23,6 +23,7 @@ import { pickStreamRow } from './pickers/rowPick';
 import { type Alternative, LongStreamQuestion } from './longStreamQuestion';
 import { activeTabUri, allTabs, sameUri, textTabUris } from '../platform/openTexts';
 import { rowUri } from './views/explorerTarget';
+import { isCancellation } from '../platform/cancellation';
 import type { CommandId } from '../platform/commandIds';
 
 /** Opens each chosen stream at its newest events, as the text that the HSM wrote. */
@@ -30,9 +31,32 @@ export const openStream: CommandFactory =
   (context) => async (chosen?: StreamNode, selection?: unknown) => {
     const node = chosen ?? (await pickStreamRow(context, vscode.l10n.t('Open which log stream?')));
     if (node === undefined) return;
-    for (const uri of menuRows(node, selection).map(rowUri))
-      await context.streams.owners.during([uri], () => showNewestEvents(context, uri));
+    const uris = menuRows(node, selection).map(rowUri);
+    const failures = new Map<vscode.Uri, HumanError>();
+    for (const uri of uris) {
+      try {
+        await context.streams.owners.during([uri], () => showNewestEvents(context, uri));
+      } catch (error) {
+        if (isCancellation(error)) break;
+        if (uris.length === 1 || !(error instanceof HumanError)) throw error;
+        context.log.warn(error.message);
+        failures.set(uri, error);
+      }
+    }
+    reportUnopened(failures);
   };
+
+/** @throws HumanError that names all failed streams, with the cause and the remedy of the first */
+function reportUnopened(failures: ReadonlyMap<vscode.Uri, HumanError>): void {
+  const [first] = failures.values();
+  if (first === undefined) return;
+  const names = Array.from(failures.keys(), (uri) => targetName([uri])).join(', ');
+  const message =
+    failures.size === 1
+      ? vscode.l10n.t('{0} could not be opened. {1}', names, first.message)
+      : vscode.l10n.t('{0} could not be opened. The first error: {1}', names, first.message);
+  throw new HumanError(message, first.remedy, first);
+}
 
 async function showNewestEvents(context: CommandContext, uri: vscode.Uri): Promise<void> {
   const { streams, log } = context;

@@ -164,7 +164,8 @@ export const openInConsole = createLogCommand(
   async (nodes) => {
     for (const link of nodes.map(findConsoleLink)) {
       // A string is passed on unchanged. A `Uri` would escape the `$` that the console needs.
-      await vscode.env.openExternal(link as unknown as vscode.Uri);
+      const isOpened = await vscode.env.openExternal(link as unknown as vscode.Uri);
+      if (!isOpened) return;
     }
   },
 );

@@ -136,24 +136,26 @@ describe('the commands of the extension', () => {
     assert.ok(!hidden.some((command) => command?.endsWith('Decoded')));
   });
 
-  it('are in the menu of several rows of the tree only if they act on all of them', () => {
-    const offeredIn = (menu: string): readonly string[] =>
-      (menus[menu] ?? [])
-        .filter(({ when = '' }) => !when.includes('!listMultiSelection'))
-        .filter(({ group = '' }) => !group.startsWith('inline'))
-        .flatMap(({ command, submenu = '' }) => command ?? offeredIn(submenu));
-    assert.deepEqual([...new Set(offeredIn('view/item/context'))].sort(), [
+  it('are in the menu of several streams only if they act on all of them', () => {
+    const offered = (menus['view/item/context'] ?? [])
+      .filter(({ when = '' }) => when.includes('stream') && !when.includes('!listMultiSelection'))
+      .filter(({ group = '' }) => !group.startsWith('inline'))
+      .map(({ command = '' }) => command);
+    assert.deepEqual(offered.sort(), [
       'cloudhsm.addFavourite',
       'cloudhsm.copyArn',
       'cloudhsm.copyName',
       'cloudhsm.downloadStream',
-      'cloudhsm.exploreCluster',
       'cloudhsm.openInConsole',
       'cloudhsm.openStream',
       'cloudhsm.openStreamDecoded',
-      'cloudhsm.refreshRow',
       'cloudhsm.removeFavourite',
     ]);
+  });
+
+  it('stay in the menu of any other row, whatever is selected', () => {
+    for (const { when = '' } of Object.values(menus).flat())
+      if (when.includes('listMultiSelection')) assert.match(when, /viewItem =~ \/\^stream/);
   });
 
   it('include every command that a menu or key binding refers to', () => {

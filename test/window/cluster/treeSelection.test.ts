@@ -59,7 +59,7 @@ describe('several rows of the tree', () => {
     return items.allTextContents();
   }
 
-  it('have only the items that act on all of them', async () => {
+  it('have only the items that act on all of them, if they are streams', async () => {
     await showStreams();
     await select(...streams);
     assert.deepEqual(await openMenu(streams[1]), [
@@ -74,9 +74,6 @@ describe('several rows of the tree', () => {
     await takePicture(window(), 'tree-several');
     await window().page.keyboard.press('Escape');
 
-    await select('prod', 'test');
-    assert.deepEqual(await openMenu('test'), ['Refresh']);
-    await window().page.keyboard.press('Escape');
     await select(streams[0]);
     assert.ok((await openMenu(streams[0])).includes('Show Live Events'));
   });
@@ -89,6 +86,51 @@ describe('several rows of the tree', () => {
       const tabs = (await window().tabs()).join();
       return streams.every((stream) => tabs.includes(stream));
     });
+  });
+
+  it('leave other rows their menus, whose dialogs name the clicked row', async () => {
+    const { page } = window();
+    await showStreams();
+    await select(...streams);
+    await rowMenu(window(), cluster, 'Write Report…');
+    await page.getByText(`Write a report on which period of ${cluster}?`).first().waitFor();
+    await window().closePrompts();
+    await select('prod', 'test');
+    await rowMenu(window(), 'test', 'Change the Region of a Connection…');
+    await page.getByText('Change the region of test').first().waitFor();
+  });
+
+  it('open as raw text past those that fail, which one message names', async () => {
+    const last = 'hsm-ccccccccccc';
+    endpoint.store.seed(logGroup, last, [{ timestamp: eventTimeMs - 1, message: loginOf(last) }]);
+    await showStreams();
+    await select(...streams, last);
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents', next: 2 });
+    await rowMenu(window(), last, 'Open Stream as Raw Text');
+    await window().notification(/hsm-[ab]+, hsm-[ab]+ could not be opened/);
+    await takePicture(window(), 'open-several');
+    await window().line(last);
+  });
+
+  it('stop opening as raw text on Cancel', async () => {
+    await showStreams();
+    await select(...streams);
+    const held = { kind: 'latency', milliseconds: 0, until: new Promise(() => undefined) } as const;
+    endpoint.faults.add(held, { operation: 'GetLogEvents', next: 1 });
+    await rowMenu(window(), streams[1], 'Open Stream as Raw Text');
+    await window().page.getByRole('button', { name: 'Cancel' }).click();
+    await window().openFile('notes.txt');
+    assert.deepEqual(await window().tabs(), ['notes.txt']);
+  });
+
+  it('ask only once whether to open the AWS console, if the answer is Cancel', async () => {
+    const dialog = window().page.locator('.monaco-dialog-box');
+    await showStreams();
+    await select(...streams);
+    await rowMenu(window(), streams[1], 'Open in AWS Console');
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await window().openFile('notes.txt');
+    assert.equal(await dialog.count(), 0);
   });
 
   it('become favourites together, and their names are copied', async () => {

@@ -61,7 +61,7 @@ async function askForCluster(context: CommandContext, connection: string, prefix
     (signal) => tryOrWarn(context, signal, () => list(signal)),
   );
   return pickOrType({
-    title: vscode.l10n.t('Why are there no logs?'),
+    title: vscode.l10n.t('Why are there no logs in {0}?', plainLabel(connection)),
     placeholder: vscode.l10n.t('The cluster, or its id: cluster-…'),
     items: items.sort((one, other) => rankOf(one) - rankOf(other)),
     parseTyped: (text) => (/^[\w-]{3,64}$/.test(text.trim()) ? text.trim() : undefined),

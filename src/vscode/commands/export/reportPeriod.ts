@@ -24,6 +24,7 @@ const maxOffered = 4;
 export async function askForPeriod(
   log: LogTimes,
   nowUsecs: number,
+  title: string,
 ): Promise<ReportPeriod | undefined> {
   const whole = nameByDays({ from: log.firstUsecs, to: log.lastUsecs });
   const listPeriods = (unit: PeriodUnit, previous: string) =>
@@ -50,23 +51,21 @@ export async function askForPeriod(
     ...listPeriods('month', vscode.l10n.t('last month')),
     { label: vscode.l10n.t('Another period…'), alwaysShow: true, period: undefined },
   ];
-  const chosen = await pickItem(items, {
-    title: vscode.l10n.t('Write a report on which period?'),
-    matchOnDescription: true,
-  });
-  return chosen && (chosen.period ?? askForTypedPeriod(log, nowUsecs));
+  const chosen = await pickItem(items, { title, matchOnDescription: true });
+  return chosen && (chosen.period ?? askForTypedPeriod(log, nowUsecs, title));
 }
 
 async function askForTypedPeriod(
   { firstUsecs, lastUsecs }: LogTimes,
   now: number,
+  title: string,
 ): Promise<ReportPeriod | undefined> {
   const periodOf = (text: string): ReportPeriod | undefined => {
     const span = parseTimeRange(text, { nearUsecs: lastUsecs, firstUsecs, lastUsecs });
     return parsePeriod(text, now) ?? (span && nameByDays(span));
   };
   const typed = await askText({
-    title: vscode.l10n.t('Write a report on which period?'),
+    title,
     prompt: vscode.l10n.t(
       'The log holds {0} to {1} (UTC). Type a year, a quarter, a month, a day or two times.',
       formatUtc(firstUsecs),

@@ -18,6 +18,7 @@ import type { LogArgument } from '../views/explorerTarget';
 import { askForTarget, proposeFolder } from './exportTarget';
 import { offerToSaveCheckpoint, verifyForReport, writeCheckpoint } from './reportCheckpoints';
 import { rememberPeriod } from './evidencePeriod';
+import { printable } from '../../../log/text/printable';
 import { askForPeriod } from './reportPeriod';
 import { offerReport } from './reportPreview';
 
@@ -30,9 +31,13 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Log
     subject.isCluster ? subject.uri : undefined,
   );
   const { rules, rulesFile } = await context.teamRules.read();
-  const span = await askForPeriod(record, msToUsecs(context.nowMs()));
-  if (span === undefined) return;
   const stored = findStoredOrigins(subject.uri);
+  const title =
+    subject.isCluster && stored !== undefined
+      ? vscode.l10n.t('Write a report on which period of {0}?', printable(stored.name))
+      : vscode.l10n.t('Write a report on which period?');
+  const span = await askForPeriod(record, msToUsecs(context.nowMs()), title);
+  if (span === undefined) return;
   const reference = stored && (await askForReference(context, stored, true));
   const renewal = stored && reference && (await verifyForReport(context, stored, reference));
   const ownName = stored?.files.length === 1 ? stored.name : 'cloudhsm';
