@@ -91,12 +91,23 @@ export class VisibleEvents {
     const { lineOf } = this.facts;
     const line = lineOf?.(entry);
     for (let at = entry + step; at >= 0 && at < this.length; at += step) {
-      const log = this.logOf(at);
-      const table = this.logs[log]?.table;
-      if (table === undefined || !wanted(table, this.rowOf(at), log)) continue;
+      if (!this.matches(at, wanted)) continue;
       if (line === undefined || lineOf?.(at) !== line) return at;
     }
     return undefined;
+  }
+
+  /** How many of the entries before `end` match. */
+  count(wanted: RowPredicate, end = this.length): number {
+    let count = 0;
+    for (let at = 0; at < end; at++) if (this.matches(at, wanted)) count++;
+    return count;
+  }
+
+  private matches(entry: number, wanted: RowPredicate): boolean {
+    const log = this.logOf(entry);
+    const table = this.logs[log]?.table;
+    return table !== undefined && wanted(table, this.rowOf(entry), log);
   }
 
   /** A predicate for events about a subject. A session matches only within the given log. */

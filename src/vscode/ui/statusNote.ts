@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { tellScreenReader } from './screenReader';
 
 const durationMs = 10_000;
 
@@ -6,4 +7,5 @@ const durationMs = 10_000;
 export function showStatusNote(sentences: readonly string[]): void {
   if (sentences.length === 0) return;
   vscode.window.setStatusBarMessage(`$(info) ${sentences.join(' ')}`, durationMs);
+  tellScreenReader(() => sentences.join(' '));
 }

@@ -18,6 +18,8 @@ import { askText } from '../../ui/prompts';
 import { withTime } from '../../../log/search/searchEdits';
 import { minuteUsecs, msToUsecs } from '../../../log/time/units';
 import { showStatusNote } from '../../ui/statusNote';
+import { tellScreenReader } from '../../ui/screenReader';
+import { describeFailure } from './describeFailure';
 import { canFetchOlder, fetchUntilReached, goToOrOffer } from './unfetchedEvents';
 
 type Kind = EventSubject['kind'];
@@ -40,8 +42,10 @@ function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
       const target =
         events.findNeighbour(from, direction, hasFailed) ??
         (options?.wraps === true ? events.findNeighbour(-1, direction, hasFailed) : undefined);
-      if (target !== undefined) show(target, 'response');
-      return target !== undefined;
+      if (target === undefined) return false;
+      show(target, 'response');
+      tellScreenReader(() => describeFailure(events, target));
+      return true;
     };
     const mayBeOlder = direction === 'previous';
     const absence = mayBeOlder
