@@ -29,6 +29,7 @@ export class ScrollBar {
 
   wheel(event: WheelEvent): void {
     if (event.ctrlKey) return; // zooms
+    if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) return; // scrolls sideways
     event.preventDefault();
     const unit = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? this.scroller.lineHeight : 1;
     this.scroller.moveBy(event.deltaY * unit);

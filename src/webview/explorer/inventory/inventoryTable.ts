@@ -72,7 +72,8 @@ export class InventoryTable {
       this.open();
     });
     takeKeys(this.grid, (key, { target }) => target === this.grid && this.handleKey(key));
-    new ResizeObserver(() => this.layOut()).observe(this.rows);
+    const observer = new ResizeObserver(() => this.layOut());
+    for (const part of [this.root, this.rows]) observer.observe(part);
   }
 
   show(update: InventoryUpdate): void {
@@ -108,7 +109,8 @@ export class InventoryTable {
   }
 
   private layOut(hasOtherColumns = false): void {
-    const { clientWidth, clientHeight } = this.rows;
+    const { clientWidth } = this.root;
+    const { clientHeight } = this.rows;
     if (this.displayed === undefined) return;
     const { strings, inventory } = this.displayed;
     const { columns, sorting, lines } = inventory;
@@ -116,13 +118,17 @@ export class InventoryTable {
       clientWidth === 0
         ? (this.rowContext?.dropped ?? new Set<string>())
         : droppedColumns(columns, clientWidth);
+    // Makes room for the horizontal scroll bar, if there is one.
+    this.root.style.paddingBottom = `${this.grid.offsetHeight - this.grid.clientHeight}px`;
     this.scroller.resize(lines, clientHeight);
     this.draw();
     if (!hasOtherColumns && dropped.size === this.rowContext?.dropped.size) return;
     this.rowContext = { strings, links: this.host, columns, dropped };
-    const tracks = columns
-      .filter(({ id }) => !dropped.has(id))
-      .map(({ width, grow }) => (grow ? `minmax(${width}px, ${grow}fr)` : `${width}px`));
+    const shown = columns.filter(({ id }) => !dropped.has(id));
+    this.root.style.setProperty('--width', `${sumWidths(shown)}px`);
+    const tracks = shown.map(({ width, grow }) =>
+      grow ? `minmax(${width}px, ${grow}fr)` : `${width}px`,
+    );
     this.root.style.setProperty('--columns', `14px ${tracks.join(' ')}`);
     const focused = this.head.querySelector<HTMLElement>(':focus')?.dataset.column;
     this.head.replaceChildren(
@@ -188,7 +194,9 @@ export class InventoryTable {
     this.active = line;
     this.scroller.reveal(line, line === 1 ? this.host.lineHeight : 0);
     this.reportSelection();
-    this.draw();
+    this.paint();
+    // In a low window, the view around the table scrolls too.
+    document.getElementById(`${this.host.id}-${line}`)?.scrollIntoView({ block: 'nearest' });
   }
 
   private reportSelection(): void {
@@ -226,13 +234,18 @@ export class InventoryTable {
   }
 }
 
+function sumWidths(columns: readonly ColumnView[]): number {
+  return columns.reduce((sum, column) => sum + column.width + columnGap, fixedWidth);
+}
+
+/** The columns to leave out so that the table fits. None if it must scroll sideways anyway. */
 function droppedColumns(columns: readonly ColumnView[], room: number): ReadonlySet<string> {
-  let width = columns.reduce((sum, column) => sum + column.width + columnGap, fixedWidth);
+  let width = sumWidths(columns);
   const dropped = new Set<string>();
   for (const column of columns.toSorted((one, other) => (other.drop ?? 0) - (one.drop ?? 0))) {
     if (width <= room || column.drop === undefined) break;
     dropped.add(column.id);
     width -= column.width + columnGap;
   }
-  return dropped;
+  return width <= room ? dropped : new Set();
 }
