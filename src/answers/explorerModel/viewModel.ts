@@ -32,6 +32,11 @@ export function toPlainText(parts: readonly Pick<RichTextPart, 'text'>[]): strin
   return parts.map(({ text }) => text).join('');
 }
 
+/** Plain text in which a mark, such as `(inferred)`, follows each name that the page shows dotted. */
+export function toQualifiedText(parts: RichText, mark: string): string {
+  return parts.map(({ text, look }) => (look === 'inferred' ? `${text} ${mark}` : text)).join('');
+}
+
 /** A button: an action and its label. */
 export type PageAction = ExplorerAction & { readonly label: string };
 
@@ -190,6 +195,8 @@ export interface Overview {
     | { readonly content: RichText; readonly actions: readonly PageAction[] }
     | undefined;
   readonly live: 'off' | 'on' | 'paused' | 'unavailable';
+  /** Whether Live keeps adding rows, also if it runs in another tab of the cluster. */
+  readonly isGrowing?: boolean;
   /** The items of the time menu, with terms such as `since:24h`. */
   readonly times: readonly {
     readonly label: string;
@@ -259,6 +266,8 @@ export interface NoteLine {
   readonly time: string;
   readonly fullTime: string;
   readonly content: RichText;
+  /** Screen reader text. */
+  readonly label: string;
 }
 
 export type TableLine = DayLine | DividerLine | EventLineView | GapLine | NoteLine;

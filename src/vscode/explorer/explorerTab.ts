@@ -11,6 +11,7 @@ import { leavesScope, resolveIncidentTerms } from '../../answers/explorerModel/i
 import { withFixedTimes } from '../../log/search/searchText';
 import { needsLabels, type Search, usesField } from '../../log/search/search';
 import { usecsOfEventId } from '../../answers/explorerModel/columns/eventIds';
+import { NewIncidents } from '../../answers/explorerModel/overview/newIncidents';
 import { searchAround } from '../../answers/explorerModel/surroundings';
 import { RestOfSearch } from '../../answers/loaders/restOfSearch';
 import { sameUri } from '../platform/openTexts';
@@ -77,6 +78,7 @@ export class ExplorerTab implements vscode.Disposable {
   private readonly actions: TabActions;
   private readonly clock: TabClock;
   private readonly restOfSearch = new RestOfSearch();
+  private readonly newIncidents = new NewIncidents();
   private readonly outbox = new PageOutbox((all) => void this.panel.webview.postMessage(all));
   private searchText: string;
   /** The state that the page last reported. A restored tab learns it only when its page has loaded. */
@@ -561,6 +563,8 @@ export class ExplorerTab implements vscode.Disposable {
     this.table.show(overview, this.searches.seen, this.isReady);
     if (!this.isReady) return;
     this.views.update();
+    const sentences = this.newIncidents.take(model.facts);
+    if (sentences.length > 0) this.outbox.send({ type: 'announce', sentences });
     if (this.focus !== undefined) this.outbox.send({ type: 'command', command: this.focus });
     this.focus = this.followed = undefined;
   }

@@ -109,6 +109,8 @@ export type ToPage =
   | { readonly type: 'rowMenu'; readonly item: RowItem }
   /** Why the page may be empty or out of date; undefined withdraws it. */
   | { readonly type: 'failure'; readonly sentence: string | undefined }
+  /** Only for screen readers. */
+  | { readonly type: 'announce'; readonly sentences: readonly string[] }
   /** Announced to screen readers and shown as a toast. */
   | { readonly type: 'say'; readonly sentence: string };
 

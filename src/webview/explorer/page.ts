@@ -1,4 +1,4 @@
-import { type Overview, toPlainText } from '../../answers/explorerModel/viewModel';
+import type { Overview } from '../../answers/explorerModel/viewModel';
 import { watchHost } from '../hostWatch';
 import { leaveChords, takeKeys } from '../keyboard';
 import { adoptStyle, button, hasChangedParts, element, fillPlaceholders } from '../rendering';
@@ -25,6 +25,7 @@ import { ScopeChip } from './scopeChip';
 import { SearchLine } from './searchLine';
 import searchStyle from './searchLine.css';
 import { rescueSlowClicks } from './slowClicks';
+import { describeEvents, joinSentences } from './spokenStatus';
 import { Tabs } from './tabs';
 import tabsStyle from './tabs.css';
 import { TimeMenu } from './timeMenu';
@@ -57,7 +58,7 @@ class Page {
   private readonly failure = element('p', { class: 'failure', role: 'alert' });
   private readonly events: EventsView;
   private readonly views = new Map<ViewId, PageView>();
-  private readonly announcer = new Announcer();
+  private readonly announcer: Announcer;
   private view: ViewId = 'events';
   private overview: Overview | undefined;
   private state: PageState;
@@ -72,6 +73,7 @@ class Page {
     private readonly saveState: (state: PageState) => void,
   ) {
     this.state = savedState ?? { search: '', selected: undefined, top: undefined };
+    this.announcer = new Announcer(strings);
     const links: LinkHost = {
       term: (term, not) => send({ type: 'term', term, not }),
       follow: (search, event) => this.follow(search, event),
@@ -189,6 +191,9 @@ class Page {
       case 'command':
         this.runCommand(message.command);
         break;
+      case 'announce':
+        this.announcer.say(joinSentences(message.sentences));
+        break;
       case 'say':
         this.announcer.sayAndShow(message.sentence);
     }
@@ -216,7 +221,9 @@ class Page {
       saveState: (savedState) =>
         this.setState({ views: { ...this.state.views, [view]: savedState } }),
       send: (message) => this.send({ type: 'view', view, message }),
-      announce: (sentence) => this.announcer.say(sentence),
+      report: (status) => {
+        if (view === this.view) this.announcer.report(status);
+      },
     };
   }
 
@@ -224,6 +231,8 @@ class Page {
     if (view === this.view) return;
     const hadFocus = this.views.get(this.view)?.root.contains(document.activeElement);
     this.showView(view);
+    this.announcer.expectAnswer();
+    this.reportEvents();
     this.setState({ view: this.view });
     this.send({ type: 'showView', view: this.view });
     if (hadFocus === true) this.focusView();
@@ -269,7 +278,7 @@ class Page {
 
   private show(overview: Overview): void {
     const before = this.overview;
-    const { search, faults, coverage, live, empty, diagnosis } = overview;
+    const { search, faults, coverage, live, diagnosis } = overview;
     this.overview = overview;
     if (hasChangedParts(before, overview, 'scope')) this.scope.show(overview.scope);
     if (hasChangedParts(before, overview, 'times')) this.showTimes(overview);
@@ -284,16 +293,13 @@ class Page {
     const isPaused = live === 'paused';
     this.setState({ search, order: overview.order, isLive: live === 'on' || isPaused, isPaused });
     this.showBack();
-    if (this.view !== 'events') return;
-    const counts = [
-      coverage.count,
-      ...(diagnosis === undefined ? [] : [toPlainText(diagnosis)]),
-      ...coverage.notes.map(({ content }) => toPlainText(content)),
-    ].join('. ');
-    this.announcer.announce(
-      empty === undefined ? counts : toPlainText(diagnosis ?? empty.content),
-      live === 'on',
-    );
+    this.announcer.showOverview(overview);
+    this.reportEvents();
+  }
+
+  private reportEvents(): void {
+    if (this.view === 'events' && this.overview !== undefined)
+      this.announcer.report(describeEvents(this.overview, this.strings));
   }
 
   private showTimes({ times }: Overview): void {

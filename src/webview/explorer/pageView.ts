@@ -1,6 +1,7 @@
 import type { Overview } from '../../answers/explorerModel/viewModel';
 import type { ExplorerStrings } from './messages';
 import type { LinkHost } from './richText';
+import type { ViewStatus } from './spokenStatus';
 
 /** What the page offers a view. Its `follow` leads to the Events view, and Escape there leads back. */
 export interface ViewHost<Sent = unknown, Saved = unknown> extends LinkHost {
@@ -10,8 +11,8 @@ export interface ViewHost<Sent = unknown, Saved = unknown> extends LinkHost {
   saveState(state: Saved): void;
   /** Sends a message to the view's `TabView`. */
   send(message: Sent): void;
-  /** Announces a sentence to screen readers. */
-  announce(sentence: string): void;
+  /** Tells screen readers what the view shows. Call it on every update; repeats are left out. */
+  report(status: ViewStatus): void;
 }
 
 /** A view in the page. Its counterpart in the extension is a `TabView`. */

@@ -16,6 +16,7 @@ import {
 } from '../viewModel';
 import type { ExplorerFacts } from '../explorerFacts';
 import { searchAround } from '../surroundings';
+import { formatRowLabel } from '../table/rowLabel';
 import { describeClientRow } from '../../../log/client/describeClientRow';
 import { joinPhrases } from '../../../log/text/phrase';
 import { findErrorRows, explainRow } from '../../../log/client/errorRows';
@@ -47,7 +48,7 @@ export function buildClientLine(
   const message = length > 1 ? line.message.replace(exceptionPrefix, '') : line.message;
   const what = describeClientMessage({ ...line, message }, log.text(row));
   const who = printable(name.replace(/(?<=^|[\\/])cloudhsm[-_]/, ''), 128);
-  return {
+  const view: Omit<EventLineView, 'label'> = {
     kind: 'event',
     id: rows.idOf(position),
     day: format.day(rows.times[position] ?? NaN),
@@ -63,10 +64,10 @@ export function buildClientLine(
     isFailed: samples.some((one) => clientOutcome(one) === 'failure'),
     around: searchAround(time),
     fold,
-    label: [format.time(time), who, toPlainText(what), counted?.times, counted?.content]
-      .filter(Boolean)
-      .join(', '),
   };
+  const label = formatRowLabel(view, time, format);
+  // Unlike an event's sentence, a message need not say that it is a failure.
+  return { ...view, label: view.isFailed ? l10n.t('{0}, failure', label) : label };
 }
 
 /** The lines of an error that has several, indented, for the table as text. */

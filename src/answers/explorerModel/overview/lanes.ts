@@ -20,6 +20,7 @@ import { type ExplorerFacts, unreadTimesOfHsm } from '../explorerFacts';
 import { spanSeveralClusters } from '../exploredLog';
 import { formatEventKeys, describeKind } from '../table/sentences';
 import { type SearchSubject, isExport, searchSubjectOf } from './subjectBanner';
+import { formatRowLabel } from '../table/rowLabel';
 import type { InsertedLine } from '../table/tableLines';
 import { keysWithHandle } from '../columns/keyLabels';
 
@@ -161,6 +162,7 @@ export function buildKeyNotes(
       time: format.time(at),
       fullTime: format.full(at),
       content: [{ text }],
+      label: formatRowLabel({ who: [], what: [{ text }], hsms: [] }, at, format),
     }),
   });
   const span = { from: usecsToMs(search.time.from), to: usecsToMs(search.time.to) };

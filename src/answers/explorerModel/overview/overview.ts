@@ -61,7 +61,7 @@ export function* buildOverview(
 export function buildLoadStatus(
   facts: ExplorerFacts,
   selection: SearchSelection,
-): Pick<Overview, 'coverage' | 'empty' | 'live' | 'columns'> {
+): Pick<Overview, 'coverage' | 'empty' | 'live' | 'isGrowing' | 'columns'> {
   const { state } = facts;
   const coverage = describeCoverage(facts, selection);
   const isEmpty = coverage.shown === 0 && !state.isReading;
@@ -69,6 +69,7 @@ export function buildLoadStatus(
     coverage,
     empty: isEmpty ? buildEmptyState(facts, selection.typed) : undefined,
     live: state.live,
+    isGrowing: state.isGrowing === true,
     columns: (state.columns ?? []).map((column) => ({
       title: columnTitle(column),
       width: maxColumnWidths[column],

@@ -16,6 +16,8 @@ import type { MissingEvents } from '../missingEvents';
 import { type IncidentMarks, toneOf } from '../overview/incidentMarks';
 import type { LocatedIncident } from '../overview/locatedIncidents';
 import { searchAround } from '../surroundings';
+import { formatLevel } from '../../../cluster/findings/rules/ruleWording';
+import { formatRowLabel } from './rowLabel';
 import { describeEventAt, describeFold, userPart, type SentenceContext } from './sentences';
 import {
   type EventLineView,
@@ -23,6 +25,7 @@ import {
   type RichTextPart,
   type RichText,
   toPlainText,
+  toQualifiedText,
 } from '../viewModel';
 import { secondUsecs, usecsToSeconds } from '../../../log/time/units';
 
@@ -84,7 +87,7 @@ function markIncident(line: EventLineView, located: LocatedIncident | undefined)
   return {
     ...line,
     incident: { level: toneOf(incident), title: l10n.t('Incident: {0}', incident.headline) },
-    label: l10n.t('{0}, part of an incident', line.label),
+    label: l10n.t('{0}, part of an incident ({1})', line.label, formatLevel(incident.level)),
   };
 }
 
@@ -104,13 +107,6 @@ function buildEventLine(
     look: 'failed',
   };
   const what = locked.has(position) ? [...happened, lock] : happened;
-  const words = [
-    format.time(time),
-    toPlainText(who),
-    toPlainText(what),
-    repeated?.times,
-    repeated?.content,
-  ];
   const { log, row } = folds.events.eventAt(position);
   const event = columns.length === 0 ? undefined : logs[log]?.log.eventAlone(row);
   const cells =
@@ -124,7 +120,7 @@ function buildEventLine(
       name: shortHsm(hsm),
       title: l10n.t('Events of {0} are missing here', printable(hsm)),
     }));
-  return {
+  const line: Omit<EventLineView, 'fold' | 'label'> = {
     kind: 'event',
     id: eventIdAt(logs, folds.events, position),
     // An event without a time stays under the heading of the event before it.
@@ -143,8 +139,10 @@ function buildEventLine(
     ],
     around: searchAround(time),
     ...(gaps.length > 0 && { missing: gaps }),
-    label: [...words, ...(cells ?? [])].filter((one) => one !== undefined && one !== '').join(', '),
   };
+  // The table of a single HSM has no column for it.
+  const shown = hasOneHsm ? { ...line, hsms: [] } : line;
+  return { ...line, label: formatRowLabel(shown, time, format) };
 }
 
 /** Who sent the command; empty if unknown. */
@@ -225,8 +223,7 @@ export function formatTableLine(line: TableLine): string {
   if (line.kind === 'day' || line.kind === 'divider') return toPlainText(line.content.slice(0, 1));
   if (line.kind !== 'event') return `${line.fullTime}\t\t${toPlainText(line.content)}`;
   const { fullTime, who, what, repeated, hsms } = line;
-  const by =
-    who[0]?.look === 'inferred' ? l10n.t('{0} (inferred)', toPlainText(who)) : toPlainText(who);
+  const by = toQualifiedText(who, l10n.t('(inferred)'));
   const times =
     repeated === undefined ? '' : ` (${`${repeated.times} ${repeated.content}`.trimEnd()})`;
   const cells = [fullTime, by, toPlainText(what) + times, hsms.map(({ title }) => title).join(' ')];

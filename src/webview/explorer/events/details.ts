@@ -1,8 +1,13 @@
-import type { EventDetails, RawPart } from '../../../answers/explorerModel/viewModel';
+import {
+  type EventDetails,
+  type RawPart,
+  toPlainText,
+} from '../../../answers/explorerModel/viewModel';
 import { hasChangedParts, element } from '../../rendering';
 import { iconButton } from '../icon';
 import type { ExplorerStrings } from '../messages';
 import { actionButton, renderParagraph } from '../richText';
+import { joinSentences } from '../spokenStatus';
 import { FieldHover, type FieldHoverHost } from './fieldHover';
 
 /** An HSM puts its colons in this column. A longer label moves only its own value. */
@@ -22,12 +27,11 @@ export class DetailsView {
   private isFocusDue = false;
 
   constructor(
-    strings: ExplorerStrings,
+    private readonly strings: ExplorerStrings,
     private readonly host: FieldHoverHost,
     close: () => void,
   ) {
     this.hover = new FieldHover(this.text, host);
-    this.text.setAttribute('aria-description', strings.rawTextHelp);
     const raw = element('div', { class: 'raw' }, this.header, this.text, this.hover.root);
     const closer = iconButton('close', strings.closeDetails, close);
     closer.className = 'close';
@@ -79,6 +83,10 @@ export class DetailsView {
       this.hover.reset(details.id);
     }
     this.text.setAttribute('aria-label', rawTitle);
+    this.text.setAttribute(
+      'aria-description',
+      `${formatMeaning(details)} ${this.strings.rawTextHelp}`,
+    );
     this.header.replaceChildren(
       element('span', {}, rawTitle),
       ...actions.map((action) => actionButton(action, host)),
@@ -91,6 +99,12 @@ export class DetailsView {
     this.isFocusDue = this.root.hidden === true;
     this.text.focus();
   }
+}
+
+/** The text beside the raw text, which a screen reader in focus mode cannot reach. */
+function formatMeaning({ title, paragraphs, facts }: EventDetails): string {
+  const listed = facts.map(({ label, value }) => `${label}: ${toPlainText(value)}`);
+  return joinSentences([title, ...paragraphs.map(toPlainText), ...listed]);
 }
 
 /** Colours a line, and wraps the parts of each field in one element. */

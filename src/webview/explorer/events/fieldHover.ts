@@ -3,6 +3,7 @@ import { takeKeys } from '../../keyboard';
 import { element } from '../../rendering';
 import type { HoverRequest, ToPage } from '../messages';
 import { renderParagraph, type LinkHost } from '../richText';
+import { joinSentences } from '../spokenStatus';
 
 export interface FieldHoverHost extends LinkHost {
   readonly send: (request: HoverRequest) => void;
@@ -15,7 +16,9 @@ const marginPixels = 8;
 /** Explains the field of a raw text that the mouse rests on, or that the arrow keys choose. */
 export class FieldHover {
   private readonly card = element('div', { class: 'fieldHover', hidden: '' });
-  readonly root = element('div', { 'aria-live': 'polite' }, this.card);
+  /** The card as one plain text. Orca would read the elements of the card itself out of order. */
+  private readonly spoken = element('div', { class: 'said', 'aria-live': 'polite' });
+  readonly root = element('div', {}, this.card, this.spoken);
   private eventId = '';
   private field: HTMLElement | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -71,6 +74,8 @@ export class FieldHover {
       ...render(reference),
     );
     this.card.hidden = false;
+    const texts = Array.from(this.card.querySelectorAll('p, li'), (part) => part.textContent);
+    this.spoken.textContent = joinSentences(texts);
     this.position();
   }
 
@@ -84,6 +89,7 @@ export class FieldHover {
     if (field === this.field) return;
     if (this.card.contains(document.activeElement)) this.text.focus();
     this.card.hidden = true;
+    this.spoken.textContent = '';
     this.field?.classList.remove('explained');
     this.field = field;
     if (field === undefined) return;

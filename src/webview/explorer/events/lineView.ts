@@ -47,6 +47,7 @@ export function renderTableLine(
       break;
     case 'note':
       row.className = 'row note';
+      row.setAttribute('aria-label', line.label);
       row.append(
         ...['', line.time, '', toPlainText(line.content)].map((text) =>
           element('span', { role: 'gridcell', title: text }, text),

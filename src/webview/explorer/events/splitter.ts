@@ -25,6 +25,7 @@ export class Splitter {
   ) {
     const { root } = this;
     root.setAttribute('aria-label', label);
+    root.setAttribute('aria-valuenow', '50');
     root.addEventListener('pointerdown', ({ button, pointerId }) => {
       if (button === 0) root.setPointerCapture(pointerId);
     });
@@ -69,7 +70,8 @@ export class Splitter {
     const { root, side } = this;
     const share = this.pane.getBoundingClientRect()[side] / this.area.getBoundingClientRect()[side];
     root.setAttribute('aria-orientation', side === 'width' ? 'vertical' : 'horizontal');
-    root.setAttribute('aria-valuenow', String(Math.round(100 * share) || 0));
+    // Hidden details keep their value, because Orca announces every change.
+    if (share > 0) root.setAttribute('aria-valuenow', String(Math.round(100 * share)));
   }
 
   private handleKey(key: string): boolean {

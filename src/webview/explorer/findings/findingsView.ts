@@ -3,11 +3,7 @@ import type {
   IncidentView,
   VerdictView,
 } from '../../../answers/explorerModel/findings/findingsViewModel';
-import {
-  type PageNote,
-  type Overview,
-  toPlainText,
-} from '../../../answers/explorerModel/viewModel';
+import type { PageNote, Overview } from '../../../answers/explorerModel/viewModel';
 import { takeKeys } from '../../keyboard';
 import { button, element, fillPlaceholders } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
@@ -16,6 +12,7 @@ import { renderDisclosure, renderLengthLinks, type RenderContext } from './rende
 import { levelIcon, svgIcon } from '../icon';
 import style from './findings.css';
 import type { FindingsState, FromFindings, ToFindings } from './findingsMessages';
+import { shouldHoldUpdate } from './heldUpdate';
 import { renderIncidentCard } from './incidentCard';
 import { renderSections } from './sections';
 import sectionsStyle from './sections.css';
@@ -33,8 +30,10 @@ class FindingsView implements PageView<ToFindings> {
   private readonly wide = matchMedia(wideQuery);
   private state: FindingsState;
   private displayed: ToFindings | undefined;
+  /** An update that is not drawn yet, because a screen reader may be reading the view. */
+  private held: ToFindings | undefined;
+  private isGrowing = false;
   private readonly checkboxes = new ReviewCheckboxes();
-  private announced = '';
   private revealed: string | undefined;
   /** The key of the last focused part, to restore the focus on coming back from the Events view. */
   private focusedKey: string | undefined;
@@ -49,18 +48,30 @@ class FindingsView implements PageView<ToFindings> {
     this.root.addEventListener('focusin', ({ target }) => {
       this.focusedKey = (target as HTMLElement).closest<HTMLElement>('[data-key]')?.dataset.key;
     });
+    document.addEventListener('focusin', ({ target }) => {
+      if (this.held !== undefined && !this.root.contains(target as Node)) this.show(this.held);
+    });
     this.root.addEventListener('scrollend', () =>
       this.saveState({ scrollTop: this.root.scrollTop }),
     );
   }
 
-  receive({ serial, ...message }: ToFindings): void {
+  receive(message: ToFindings): void {
+    const before = this.displayed?.findings;
+    this.report(message);
+    const mayWait = this.isGrowing && message.findings.chosen === this.revealed;
+    if (mayWait && before && shouldHoldUpdate(this.root, before, message.findings))
+      this.held = message;
+    else this.show(message);
+  }
+
+  private show({ serial, ...message }: ToFindings): void {
+    this.held = undefined;
     if (JSON.stringify(message) !== JSON.stringify(this.displayed)) {
       const isFirst = this.displayed?.findings.verdict === undefined;
       this.displayed = message;
       this.draw();
       if (isFirst) this.root.scrollTop = this.state.scrollTop ?? 0;
-      this.announce(message);
     }
     this.reveal(message.findings);
     if (serial !== undefined) this.host.send({ type: 'shown', serial });
@@ -84,7 +95,8 @@ class FindingsView implements PageView<ToFindings> {
     card.querySelector<HTMLElement>('.disclosure')?.focus({ preventScroll: true });
   }
 
-  showOverview({ empty }: Overview): void {
+  showOverview({ empty, isGrowing = false }: Overview): void {
+    this.isGrowing = isGrowing;
     const action = empty?.actions.find(({ kind }) => kind === 'remedy');
     const failure = empty && action && { content: empty.content, isWarning: true, action };
     if (JSON.stringify(failure) === JSON.stringify(this.failure)) return;
@@ -275,14 +287,11 @@ class FindingsView implements PageView<ToFindings> {
     return true;
   }
 
-  private announce({ strings, findings: { notes, verdict, failures } }: ToFindings): void {
+  private report({ strings, findings: { notes, verdict, failures } }: ToFindings): void {
     const count =
       verdict && (verdict.allClear?.title ?? `${strings.incidents}: ${verdict.incidents.total}`);
-    const sentences = notes.flatMap((note) => (note.isTransient ? [] : toPlainText(note.content)));
-    const counts = [count ?? [], failures.items.length === 0 ? [] : failures.total].flat();
-    const text = [...counts.map((one) => `${one}.`), ...sentences].join(' ');
-    if (text !== this.announced) this.host.announce(text);
-    this.announced = text;
+    const answers = [count ?? '', failures.items.length === 0 ? '' : failures.total];
+    this.host.report({ answers, notes });
   }
 
   private saveState(change: FindingsState): void {

@@ -3,9 +3,11 @@ import type {
   IncidentView,
   StepView,
 } from '../../../answers/explorerModel/findings/findingsViewModel';
+import { toPlainText, toQualifiedText } from '../../../answers/explorerModel/viewModel';
 import { button, element } from '../../rendering';
 import { levelIcon } from '../icon';
 import { renderParagraph } from '../richText';
+import { joinSentences } from '../spokenStatus';
 import { renderBarChart } from './barChart';
 import { renderDisclosure, renderSentence, type RenderContext } from './renderContext';
 
@@ -30,7 +32,8 @@ export function renderIncidentCard(
     ),
     element('span', { class: 'when' }, when),
   ];
-  const options = { class: `incident ${tone}`, isExpanded, heading: 'h3' } as const;
+  const describeBody = (): string => formatStory(context, incident);
+  const options = { class: `incident ${tone}`, isExpanded, heading: 'h3', describeBody } as const;
   return renderDisclosure(context, id, options, title, () => renderBody(context, incident));
 }
 
@@ -49,6 +52,18 @@ function renderBody(context: RenderContext, incident: IncidentView): readonly No
     ...remarks.map((remark) => element('p', { class: 'remark' }, remark)),
     element('dl', { class: 'explanations' }, ...explained),
   ];
+}
+
+function formatStory({ strings }: RenderContext, incident: IncidentView): string {
+  const { steps, chart, remarks, explanations } = incident;
+  const told = steps.flatMap(({ day, time, content, isInferred, why }) => {
+    const isDotted = content.some(({ look }) => look === 'inferred');
+    const sentence = toQualifiedText(content, strings.inferred);
+    const mark = isInferred && !isDotted ? strings.inferred : '';
+    return [[day, time, sentence].filter(Boolean).join(', '), mark, toPlainText(why)];
+  });
+  const explained = explanations.map(({ label, content }) => `${label}: ${toPlainText(content)}`);
+  return joinSentences([...told, chart?.text ?? '', ...remarks, ...explained]);
 }
 
 function renderStep(context: RenderContext, step: StepView): HTMLElement {

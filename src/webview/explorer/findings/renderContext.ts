@@ -20,6 +20,14 @@ export interface RenderContext {
   send(message: FromFindings): void;
 }
 
+interface DisclosureOptions {
+  readonly class: string;
+  readonly isExpanded: boolean;
+  readonly heading: 'h2' | 'h3';
+  /** The body as plain text, for a screen reader in focus mode. */
+  readonly describeBody?: () => string;
+}
+
 /**
  * A heading whose button shows and hides a body. The body is drawn when it is first shown.
  * @param key names it in the saved state, and after a redraw
@@ -27,7 +35,7 @@ export interface RenderContext {
 export function renderDisclosure(
   context: RenderContext,
   key: string,
-  options: { readonly class: string; readonly isExpanded: boolean; readonly heading: 'h2' | 'h3' },
+  options: DisclosureOptions,
   title: readonly Node[],
   drawBody: () => readonly Node[],
 ): HTMLElement {
@@ -36,6 +44,7 @@ export function renderDisclosure(
     if (isExpanded && !body.hasChildNodes()) body.append(...drawBody());
     body.hidden = !isExpanded;
     toggle.setAttribute('aria-expanded', String(isExpanded));
+    toggle.ariaDescription = isExpanded ? (options.describeBody?.() ?? null) : null;
   };
   const pressed = (): void => {
     show(body.hidden === true);

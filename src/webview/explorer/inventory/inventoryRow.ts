@@ -1,12 +1,18 @@
 import type {
   CellView,
   InventoryLine,
+  InventoryRow,
   ColumnView,
 } from '../../../answers/explorerModel/inventory/inventoryViewModel';
-import { toPlainText, type RichText } from '../../../answers/explorerModel/viewModel';
+import {
+  toPlainText,
+  toQualifiedText,
+  type RichText,
+} from '../../../answers/explorerModel/viewModel';
 import { element } from '../../rendering';
 import { svgIcon, levelIcon } from '../icon';
 import { type LinkHost, renderRichText } from '../richText';
+import { joinSentences } from '../spokenStatus';
 import type { InventoryStrings } from './inventoryMessages';
 
 export interface InventoryRowContext {
@@ -45,7 +51,23 @@ export function renderInventoryRow(
   const [name] = rendered;
   if (name !== undefined) name.title = [name.title, ...rest].join('\n');
   row.append(mark, ...rendered);
+  row.setAttribute('aria-label', formatLabel(line, context));
   return row;
+}
+
+/** For screen readers: the user or key, then each cell after its column's title, then the incident. */
+function formatLabel(
+  { cells, incident }: InventoryRow,
+  { columns, strings }: InventoryRowContext,
+): string {
+  const texts = cells.flatMap(({ content, below = [], tone, title = '' }, at) => {
+    const lines = [content, below].map((parts) => toQualifiedText(parts, strings.inferred));
+    const text = lines.filter(Boolean).join(', ');
+    if (at > 0 && ['', '–'].includes(text)) return [];
+    const warning = tone === 'warning' ? [strings.warning, title] : [];
+    return [at === 0 ? text : `${columns[at]?.title}: ${text}`, ...warning];
+  });
+  return joinSentences([...texts, incident?.label ?? '']);
 }
 
 function cellText({ content, below }: CellView, separator: string): string {

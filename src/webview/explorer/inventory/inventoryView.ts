@@ -81,8 +81,8 @@ class InventoryView implements PageView<ToInventory> {
       );
     this.table.show(message);
     if (hadFocus && (before?.lines ?? 0) * inventory.lines === 0) this.focus();
-    if (hasChangedParts(before, inventory, 'count') && inventory.count !== '')
-      this.host.announce(inventory.count);
+    if (inventory.count !== '')
+      this.host.report({ answers: [inventory.count], notes: inventory.notes });
   }
 
   focus(): void {

@@ -64,7 +64,7 @@ describe('the incidents in the explorer', () => {
         const id = eventIdOfRow(logs[logOf(event!)]!.log.table, rowOf(event!));
         const [line] = model.lines(model.lineOf(id) ?? -1, 1);
         assert.ok(line?.kind === 'event' && line.incident !== undefined, sentence);
-        assert.match(line.label, /, part of an incident$/);
+        assert.match(line.label, /, part of an incident \(\w+\)$/);
       }
     }
   });

@@ -1,0 +1,28 @@
+import type { FindingsViewModel } from '../../../answers/explorerModel/findings/findingsViewModel';
+
+/**
+ * Whether an update from Live should wait until the focus leaves the view. Drawing replaces the focused element, so a
+ * screen reader would begin an incident's story again with every new event. A new incident or step never waits.
+ */
+export function shouldHoldUpdate(
+  view: HTMLElement,
+  before: FindingsViewModel,
+  after: FindingsViewModel,
+): boolean {
+  return (
+    document.body.classList.contains('vscode-using-screen-reader') &&
+    document.hasFocus() &&
+    view.contains(document.activeElement) &&
+    outlineOf(before) === outlineOf(after)
+  );
+}
+
+function outlineOf({ chosen, failures, verdict }: FindingsViewModel): string {
+  const cards = [failures, verdict?.incidents, verdict?.reviewed].map((list) =>
+    list?.items.map(({ id, level, group, steps }) => [id, level, group, steps.length]),
+  );
+  const lengths = [verdict?.changes, verdict?.excepted, verdict?.routine].map(
+    (list) => list?.items.length,
+  );
+  return JSON.stringify([chosen, cards, lengths]);
+}

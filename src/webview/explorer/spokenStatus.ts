@@ -1,0 +1,101 @@
+import {
+  type Overview,
+  type PageNote,
+  toPlainText,
+  toQualifiedText,
+} from '../../answers/explorerModel/viewModel';
+import type { ExplorerStrings } from './messages';
+
+/** What a view tells a screen reader about its content. */
+export interface ViewStatus {
+  /** The parts of its answer to the search, such as the count. Each keeps its place, and may be empty. */
+  readonly answers: readonly string[];
+  readonly notes: readonly PageNote[];
+}
+
+/** Joins texts so that a screen reader pauses between them. Leaves out empty ones. */
+export function joinSentences(texts: readonly string[]): string {
+  return texts
+    .map((text) => text.trim())
+    .filter((text) => text !== '')
+    .map((text) => (/[.:!?…]$/.test(text) ? text : `${text}.`))
+    .join(' ');
+}
+
+/** The status of the Events view. A banner without a card sums up the searched key or user. */
+export function describeEvents(
+  { coverage, diagnosis, empty, findings }: Overview,
+  strings: ExplorerStrings,
+): ViewStatus {
+  const summary = findings.find(({ card }) => card === undefined)?.content ?? [];
+  const count = empty === undefined ? coverage.count : '';
+  const absence = diagnosis === undefined ? toPlainText(empty?.content ?? []) : '';
+  return {
+    answers: [
+      count,
+      absence,
+      toPlainText(diagnosis ?? []),
+      toQualifiedText(summary, strings.inferredMark),
+    ],
+    notes: empty === undefined ? coverage.notes : [],
+  };
+}
+
+/** Live changes counts and times every few seconds. This chooses what is still worth saying. */
+export class SpokenStatus {
+  private lastText = '';
+  /** The places of the answers that were given since the user last asked. */
+  private readonly answered = new Set<number>();
+  /** The notes that were said, by their text without its numbers. */
+  private readonly heard = new Map<string, PageNote>();
+
+  /** The user has changed the search or the view. */
+  expectAnswer(): void {
+    this.answered.clear();
+  }
+
+  /** The text to announce: all of a changed status, but in Live only its news. Empty if there is none. */
+  take({ answers, notes }: ViewStatus, isLive: boolean): string {
+    const lasting = notes.filter(({ isTransient }) => isTransient !== true);
+    const whole = joinSentences([
+      ...answers,
+      ...lasting.map(({ content }) => toPlainText(content)),
+    ]);
+    const hasChanged = whole !== this.lastText;
+    this.lastText = whole;
+    if (!isLive) this.heard.clear();
+    const newAnswers = this.takeAnswers(answers);
+    const newNotes = this.takeNotes(lasting, newAnswers.length > 0);
+    if (isLive) return joinSentences([...newAnswers, ...newNotes]);
+    return hasChanged ? whole : '';
+  }
+
+  private takeAnswers(answers: readonly string[]): readonly string[] {
+    const added = [...answers.entries()].filter(
+      ([at, text]) => text !== '' && !this.answered.has(at),
+    );
+    for (const [at] of added) this.answered.add(at);
+    return added.map(([, text]) => text);
+  }
+
+  /** @param isAnswer whether they follow an answer, which needs its warnings and its own numbers */
+  private takeNotes(notes: readonly PageNote[], isAnswer: boolean): readonly string[] {
+    const current = new Map(
+      notes
+        .filter(({ mayBeCut }) => mayBeCut !== true)
+        .map((note) => [toPlainText(note.content).replace(/\d[\d,.]*/g, ''), note]),
+    );
+    // An error that returns is news. The brief notes come and go whenever events are replayed.
+    for (const [topic, { isWarning, isBrief = false }] of this.heard)
+      if (!current.has(topic) && (isAnswer || (isWarning && !isBrief))) this.heard.delete(topic);
+    const added: string[] = [];
+    for (const [topic, note] of current) {
+      const text = toPlainText(note.content);
+      const before = this.heard.get(topic);
+      const isCaveat = note.isWarning || text !== toPlainText(before?.content ?? []);
+      if (before === undefined || (isAnswer && isCaveat)) added.push(text);
+      this.heard.set(topic, note);
+    }
+    return added;
+  }
+}

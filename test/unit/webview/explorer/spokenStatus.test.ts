@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { plainNote, warningNote } from '../../../../src/answers/explorerModel/pageNotes';
+import type { PageNote } from '../../../../src/answers/explorerModel/viewModel';
+import { SpokenStatus } from '../../../../src/webview/explorer/spokenStatus';
+
+describe('the status that a screen reader announces', () => {
+  const cost = plainNote('AWS charges for each minute.');
+  let spoken: SpokenStatus;
+  beforeEach(() => {
+    spoken = new SpokenStatus();
+    spoken.take({ answers: ['9 events'], notes: [] }, false);
+  });
+  const takeLive = (count: string, ...notes: readonly PageNote[]): string =>
+    spoken.take({ answers: [count], notes }, true);
+
+  it('is said whole whenever it changes, while Live is off', () => {
+    const status = { answers: ['9 events'], notes: [plainNote('None missing')] };
+    assert.equal(spoken.take(status, false), '9 events. None missing.');
+    assert.equal(spoken.take(status, false), '');
+  });
+
+  it('has no growing count in Live, and each note once', () => {
+    assert.equal(
+      takeLive('10 events', cost, warningNote('999 late')),
+      'AWS charges for each minute. 999 late.',
+    );
+    assert.equal(takeLive('11 events', warningNote('1,000 late')), '');
+    assert.equal(takeLive('12 events', cost), '');
+  });
+
+  it('answers a search in Live with its count and the warnings', () => {
+    const notes = [cost, warningNote('2 missing')];
+    takeLive('10 events', ...notes);
+    spoken.expectAnswer();
+    assert.equal(takeLive('3 of 10 events', ...notes), '3 of 10 events. 2 missing.');
+    assert.equal(takeLive('4 of 11 events', ...notes), '');
+  });
+
+  it('has an error of Live again if it returns', () => {
+    const error = warningNote('AWS does not answer.');
+    const said = [[error], [error], [], [error]].map((notes) => takeLive('9 events', ...notes));
+    assert.deepEqual(said, ['AWS does not answer.', '', '', 'AWS does not answer.']);
+  });
+});

@@ -1,0 +1,177 @@
+import * as assert from 'node:assert/strict';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { auditLog, loginOf } from '../../extension/auditTexts';
+import { until } from '../../host/until';
+import { assertAccessible } from '../accessibility';
+import { ExplorerPage } from '../explorerPage';
+import { useWindow } from '../useWindow';
+
+const cluster = 'cluster-abcdefghij2';
+const response = { code: 163, verdict: 'error', text: 'RET_USER_LOGIN_FAILURE' } as const;
+
+describe('what a screen reader is told', () => {
+  let endpoint: Endpoint;
+  let sequence: number;
+  let startMs: number;
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    sequence = 0;
+    startMs = Date.now() - 60_000;
+  });
+  afterEach(() => endpoint.stop());
+
+  const window = useWindow(() => ({
+    size: { width: 1280, height: 900 },
+    files: {
+      'hsm.log': auditLog(
+        loginOf('alice'),
+        loginOf('bob', { response }),
+        loginOf('carol', { response }),
+      ),
+    },
+    settings: {
+      'editor.accessibilitySupport': 'on',
+      'cloudhsm.connections': [{ name: 'prod', region: 'us-east-1', endpoint: endpoint.url }],
+    },
+  }));
+  const explorer = new ExplorerPage(window);
+  const at = (selector: string) => explorer.page.locator(selector).first();
+  const press = (key: string) => window().page.keyboard.press(key);
+
+  async function explore(connection: string, name: string): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow(connection);
+    await explorer.open(name);
+    await explorer.waitForReplay();
+    await at('body').evaluate(`{
+      window.heard = [];
+      for (const region of document.querySelectorAll('[aria-live]'))
+        new MutationObserver(() => heard.push(region.innerHTML)).observe(region, { childList: true });
+    }`);
+  }
+
+  async function exploreSample(): Promise<void> {
+    await explore('Sample cluster', 'cluster-sampledemo2');
+    await explorer.waitForFindings();
+  }
+
+  async function countAnnouncements(wanted: RegExp): Promise<number> {
+    const heard: string[] = await at('body').evaluate('heard');
+    return heard.filter((text) => wanted.test(text)).length;
+  }
+
+  const waitForAnnouncement = (wanted: RegExp): Promise<void> =>
+    until(`${wanted} is announced`, async () => (await countAnnouncements(wanted)) > 0);
+
+  const waitForSpoken = (
+    selector: string,
+    part: 'label' | 'description',
+    wanted: RegExp,
+  ): Promise<void> =>
+    until(`the ${part} of ${selector} is ${wanted}`, async () =>
+      wanted.test((await at(selector).getAttribute(`aria-${part}`)) ?? ''),
+    );
+
+  function sendLogins(count: number, facts: Parameters<typeof loginOf>[1] = { response }): void {
+    const events = Array.from({ length: count }, () => {
+      const timestamp = startMs + ++sequence * 4000;
+      const usecs = BigInt(timestamp) * 1000n;
+      return { timestamp, message: loginOf('app', { ...facts, usecs, sequence }) };
+    });
+    endpoint.store.seed(`/aws/cloudhsm/${cluster}`, 'hsm-a4tzqk7wnme', events);
+  }
+
+  async function startLive(): Promise<void> {
+    sendLogins(1, {});
+    await explore('prod', cluster);
+    await at('.coverage:has-text("Checking the rules")').waitFor({ state: 'detached' });
+    await at('button.live').click();
+    await waitForAnnouncement(/AWS charges/);
+  }
+
+  it('has the day and the caveats of a row, then its meaning, its fields and its key', async () => {
+    await exploreSample();
+    await explorer.find('exported');
+    await press('ArrowDown');
+    await at('.details h2').waitFor();
+    const before = await at('.details').boundingBox();
+    await press('ArrowDown');
+    await waitForSpoken(
+      '.row.active',
+      'label',
+      /^April 16, 23:44:45, signing_app \(inferred\), Exported key .*, on a4tz, part of an incident \(high\)$/,
+    );
+    await press('Enter');
+    await waitForSpoken('pre:focus', 'description', /Exports a copy.* Who: signing_app, inferred/);
+    assert.deepEqual(await at('.details').boundingBox(), before);
+    await press('ArrowDown');
+    await waitForAnnouncement(/^Time · [^<]+$/);
+    await assertAccessible(explorer.page);
+    await press('Shift+F12');
+    await waitForAnnouncement(/created on March 3 by signing_app \(inferred\)/);
+  });
+
+  it('has the story of an expanded incident, and the columns of users and keys', async () => {
+    const heading = '.incident .disclosure';
+    await exploreSample();
+    await at('#tab-findings').click();
+    await waitForSpoken(
+      heading,
+      'description',
+      /security_officer \(inferred\) reset .* was refused .* What to do: /,
+    );
+    await at(heading).press('ArrowLeft');
+    await waitForSpoken(heading, 'description', /^$/);
+    await at('#tab-users').click();
+    await waitForSpoken(
+      '#users-0',
+      'label',
+      /^security_officer\. Role: Admin\. .*admin \(inferred\).* MFA: Off\. Locked: No\. .*In an incident/,
+    );
+    await at('#tab-keys').click();
+    await waitForSpoken('#keys-1', 'label', /^release-signing 262155\. Type: EC private\. Owner: /);
+  });
+
+  it('has a new incident once in Live, the count of a search, and the end of Live', async () => {
+    await startLive();
+    sendLogins(7);
+    await waitForAnnouncement(/New incident, \w+: app was refused/);
+    sendLogins(4);
+    await at('.banners:has-text("11 times")').waitFor();
+    await explorer.find('failed');
+    await waitForAnnouncement(/^11 of 12 events/);
+    assert.equal(await countAnnouncements(/was refused/), 1);
+    assert.equal(await countAnnouncements(/AWS charges/), 1);
+    assert.equal(await countAnnouncements(/^12 events/), 0);
+    await at('button.live').click();
+    await waitForAnnouncement(/^Live has stopped/);
+  });
+
+  it('keeps the focused incident as it is while its count grows', async () => {
+    await startLive();
+    await at('#tab-findings').click();
+    sendLogins(7);
+    await waitForAnnouncement(/app was refused/);
+    await at('.disclosure:has-text("7 times")').focus();
+    sendLogins(4);
+    await at('.banners:has-text("11 times")').waitFor({ state: 'attached' });
+    sendLogins(1);
+    await at('.banners:has-text("12 times")').waitFor({ state: 'attached' });
+    assert.match(await at(':focus').innerText(), /7 times/);
+    await explorer.search.focus();
+    await at('.disclosure:has-text("12 times")').waitFor();
+  });
+
+  it('has the failure that Go to Next Failure reaches, or that there is none', async () => {
+    await window().openFile('hsm.log');
+    await window().page.locator('.statusbar', { hasText: '2 failed' }).waitFor();
+    for (const hasText of [
+      /Failure 1 of 2: User login, bob, .*password was wrong/,
+      /Failure 2 of 2: .*carol/,
+      /No later failure/,
+    ]) {
+      await window().runCommand('CloudHSM: Go to Next Failure');
+      await window().page.locator('.monaco-alert', { hasText }).waitFor({ state: 'attached' });
+    }
+  });
+});
