@@ -3,9 +3,11 @@ import { existsSync } from 'node:fs';
 import { cp, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { promisify } from 'node:util';
+import type { Context } from 'mocha';
 import { installOnce } from './installOnce';
 import { unpackPackage } from './npmInstall';
 import { projectRoot, vscodeTestRoot } from './projectPaths';
+import { skip } from './skips';
 
 /** A Chromium and the environment that it needs. */
 export interface Chromium {
@@ -16,16 +18,32 @@ export interface Chromium {
 /** The bundled Chromium has no monospace font. */
 const monospaceFont = 'dejavu-fonts-ttf@2.37.3';
 
+/** The value of `CHROMIUM` that chooses the one from npm, although another is installed. */
+const bundledName = 'bundled';
+
+/** The Chromium that the developer names or has installed; undefined for the one from npm. */
+function ownChromium(): string | undefined {
+  const named = process.env.CHROMIUM ?? '';
+  if (named === bundledName) return undefined;
+  return named === '' ? systemChromium() : named;
+}
+
+/** For a test that counts rows or pixels. Any other Chromium has the fonts of its system. */
+export function skipWithoutBundledFonts(context: Context): void {
+  if (ownChromium() !== undefined)
+    skip(context, 'this layout depends on the bundled fonts. On Linux x64, set CHROMIUM=bundled');
+}
+
 /** Why there is no Chromium to run, with the remedy; undefined if there is one. */
 export function browserObstacle(): string | undefined {
-  const configuredPath = process.env.CHROMIUM;
-  if (configuredPath) {
-    return existsSync(configuredPath)
+  const executable = ownChromium();
+  if (executable !== undefined) {
+    return existsSync(executable)
       ? undefined
-      : `CHROMIUM names ${configuredPath}, which does not exist. Correct or unset that environment variable`;
+      : `CHROMIUM names ${executable}, which does not exist. Correct or unset that environment variable`;
   }
   const isBundled = process.platform === 'linux' && process.arch === 'x64';
-  if (isBundled || systemChromium()) return undefined;
+  if (isBundled) return undefined;
   return 'Chromium was not found. Install Google Chrome or Chromium, or name one in the environment variable CHROMIUM';
 }
 
@@ -36,9 +54,7 @@ export function browserObstacle(): string | undefined {
 export async function findChromium(): Promise<Chromium> {
   const obstacle = browserObstacle();
   if (obstacle) throw new Error(`${obstacle}.`);
-  const configuredPath = process.env.CHROMIUM;
-  if (configuredPath) return { executable: configuredPath, env: {} };
-  const executable = systemChromium();
+  const executable = ownChromium();
   return executable ? { executable, env: {} } : bundledChromium();
 }
 

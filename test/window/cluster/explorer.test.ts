@@ -1,6 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
+import { skipWithoutBundledFonts } from '../../host/chromium';
 import { themeSetting } from '../../host/themeSetting';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
@@ -40,19 +41,28 @@ describe('the explorer of a cluster', () => {
     assert.equal(await explorer.page.locator('.details').isVisible(), false);
     await explorer.row('wrong password').locator('.flag').click();
     await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
+    await takePicture(window(), 'explorer-cluster');
+    await explorer.row('probably locks').locator('.time').click();
+    await explorer.page.getByText('fifth wrong password').waitFor();
+    await explorer.page.getByRole('button', { name: /^Show \d+ events$/ }).click();
+    await explorer.page.getByRole('button', { name: 'Back', exact: true }).waitFor();
+    await explorer.row('wrong password').locator('.time').click();
+    await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
+    await takePicture(window(), 'explorer-incident');
+  });
+
+  it('has room for eight events above the whole details of a failed login', async function () {
+    skipWithoutBundledFonts(this);
+    await explore();
+    await explorer.row('wrong password').locator('.flag').click();
+    await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
     const { y: edge } = (await explorer.page.locator('.details').boundingBox())!;
     const row = (await explorer.page.locator('.rows .event').nth(7).boundingBox())!;
     assert.ok(row.y + row.height <= edge, '8 events are above the details');
     assert.deepEqual(await explorer.hiddenDetails(), [0, 0]);
-    await takePicture(window(), 'explorer-cluster');
     await explorer.row('probably locks').locator('.time').click();
     await explorer.page.getByText('fifth wrong password').waitFor();
     assert.deepEqual(await explorer.hiddenDetails(), [0, 0]);
-    await explorer.page.getByRole('button', { name: /^Show \d+ events$/ }).click();
-    await explorer.page.getByRole('button', { name: 'Back', exact: true }).waitFor();
-    await explorer.row('wrong password').click();
-    await explorer.page.getByRole('heading', { name: /Login failed/ }).waitFor();
-    await takePicture(window(), 'explorer-incident');
   });
 
   it("filters, shows surrounding events and copies from a row's menu, by mouse or keyboard", async () => {
@@ -266,7 +276,7 @@ describe('the explorer of a cluster', () => {
   it('goes from failure to failure with the same keys as in a text editor', async () => {
     await explore('user:payments_app');
     await explorer.row('Login failed').waitFor();
-    await explorer.row('Login failed').click();
+    await explorer.row('Login failed').locator('.time').click();
     await explorer.waitForSelection('since 18:32:07');
     await window().page.keyboard.press('Control+Alt+W');
     await explorer.waitForSelection('probably locks the user');
@@ -325,7 +335,7 @@ describe('the explorer of a cluster', () => {
 
   it('keeps its search, selection, details and time zone after a window reload', async () => {
     await explore('key:262152');
-    await explorer.row('Exported').click();
+    await explorer.row('Exported').locator('.time').click();
     await explorer.page.getByRole('button', { name: 'Local' }).click();
     await explorer.page.getByRole('button', { name: 'Local', pressed: true }).waitFor();
     await window().reload();
