@@ -72,6 +72,8 @@ export interface PageNote {
   readonly isAlwaysShown?: boolean;
   /** Whether it comes and goes so often that it must move nothing, and a screen reader should not announce it. */
   readonly isTransient?: boolean;
+  /** Whether it says how Live works, and so is no caveat on the count of a search. */
+  readonly isAboutLive?: boolean;
   /** Whether the Findings view says this itself, in place of the coverage line. */
   readonly isOnFindings?: boolean;
   /** For the tooltip. */

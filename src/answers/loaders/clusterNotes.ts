@@ -34,16 +34,12 @@ export function tailNotes({ viewer, state, late }: TailStatus): readonly PageNot
     const resume: PageAction | undefined = viewer.wantsLive()
       ? undefined
       : { kind: 'resumeLive', label: l10n.t('Resume') };
-    notes.push(
-      plainNote(
-        l10n.t(
-          'Polling. {0} For events that are over an hour late, click Reload Events.',
-          printable(state.reason ?? '', 400),
-        ),
-        resume,
-      ),
+    const text = l10n.t(
+      'Polling. {0} For events that are over an hour late, click Reload Events.',
+      printable(state.reason ?? '', 400),
     );
-  } else if (state?.way === 'live') notes.push(plainNote(liveCost()));
+    notes.push({ ...plainNote(text, resume), isAboutLive: true });
+  } else if (state?.way === 'live') notes.push({ ...plainNote(liveCost()), isAboutLive: true });
   if (state?.unasked !== undefined) notes.push(warningNote(state.unasked));
   if (state?.tooBusy !== undefined) notes.push(warningNote(state.tooBusy));
   if (state?.isSampled === true) {

@@ -5,7 +5,7 @@ import { printable } from '../../log/text/printable';
 import { ScratchFile } from '../files/scratchFile';
 import { TemporaryPath } from '../files/temporaryPath';
 import { renameFile } from '../files/writing/renameFile';
-import { assertReplaceable, replaceFile } from '../files/writing/replaceFile';
+import { assertReplaceable, replaceFile, writeError } from '../files/writing/replaceFile';
 import { HumanError } from '../humanError';
 import type { KnownStream } from '../model/logGroup';
 import { joinMessages } from '../model/storedEvents';
@@ -62,6 +62,8 @@ async function saveText(
   try {
     await replaceFile(unfinished.path, write);
     await renameFile(unfinished.path, await choosePath());
+  } catch (error) {
+    throw writeError(error);
   } finally {
     unfinished.remove();
   }

@@ -14,7 +14,8 @@ import { parseTrailUri } from '../addresses/trailAddress';
 import { plainLabel } from '../ui/plainLabel';
 import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import { menuRows, type StreamNode } from '../tree/nodes';
-import { HumanError } from '../../sources/humanError';
+import { formatErrorForLog } from '../../sources/errorText';
+import { asHumanError, HumanError } from '../../sources/humanError';
 import type { MsRange } from '../../log/time/units';
 import type { CommandFactory, CommandContext } from './context';
 import { withCancellableProgress } from '../ui/progress';
@@ -38,9 +39,9 @@ export const openStream: CommandFactory =
         await context.streams.owners.during([uri], () => showNewestEvents(context, uri));
       } catch (error) {
         if (isCancellation(error)) break;
-        if (uris.length === 1 || !(error instanceof HumanError)) throw error;
-        context.log.warn(error.message);
-        failures.set(uri, error);
+        if (uris.length === 1) throw error;
+        context.log.warn(formatErrorForLog(error));
+        failures.set(uri, asHumanError(error));
       }
     }
     reportUnopened(failures);

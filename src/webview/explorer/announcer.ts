@@ -63,9 +63,8 @@ export class Announcer {
     const { answers = [], notes = [] } = this.status ?? {};
     const { live, isGrowing, coverage } = this.overview ?? {};
     const isLive = isGrowing === true || live === 'on' || live === 'paused';
-    // The warnings above a view, such as an error of Live, are about every view.
-    const shared =
-      coverage?.notes.filter(({ isWarning, isBrief }) => isWarning || (isLive && !isBrief)) ?? [];
+    // The warnings and remarks above a view, such as an error of Live, are about every view.
+    const shared = coverage?.notes.filter(({ isWarning, isBrief }) => isWarning || !isBrief) ?? [];
     const text = this.spoken.take({ answers, notes: [...new Set([...notes, ...shared])] }, isLive);
     if (text !== '') this.statusRegion.textContent = text;
   }

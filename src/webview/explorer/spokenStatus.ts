@@ -78,24 +78,21 @@ export class SpokenStatus {
     return added.map(([, text]) => text);
   }
 
-  /** @param isAnswer whether they follow an answer, which needs its warnings and its own numbers */
+  /** @param isAnswer whether they follow an answer, which needs all its caveats again */
   private takeNotes(notes: readonly PageNote[], isAnswer: boolean): readonly string[] {
     const current = new Map(
       notes
         .filter(({ mayBeCut }) => mayBeCut !== true)
         .map((note) => [toPlainText(note.content).replace(/\d[\d,.]*/g, ''), note]),
     );
-    // An error that returns is news. The brief notes come and go whenever events are replayed.
-    for (const [topic, { isWarning, isBrief = false }] of this.heard)
-      if (!current.has(topic) && (isAnswer || (isWarning && !isBrief))) this.heard.delete(topic);
-    const added: string[] = [];
-    for (const [topic, note] of current) {
-      const text = toPlainText(note.content);
-      const before = this.heard.get(topic);
-      const isCaveat = note.isWarning || text !== toPlainText(before?.content ?? []);
-      if (before === undefined || (isAnswer && isCaveat)) added.push(text);
-      this.heard.set(topic, note);
-    }
-    return added;
+    // An error or a gap that returns is news. But the note on gaps also vanishes while events are replayed.
+    const hasGapNote = [...current.values()].some(({ isBrief }) => isBrief);
+    for (const [topic, { isWarning, isBrief }] of this.heard)
+      if (!current.has(topic) && (isBrief ? hasGapNote : isWarning)) this.heard.delete(topic);
+    const added = [...current].filter(
+      ([topic, { isAboutLive }]) => !this.heard.has(topic) || (isAnswer && !isAboutLive),
+    );
+    for (const [topic, note] of added) this.heard.set(topic, note);
+    return added.map(([, { content }]) => toPlainText(content));
   }
 }

@@ -147,6 +147,13 @@ describe('what a screen reader is told', () => {
     await waitForAnnouncement(/^Live has stopped/);
   });
 
+  it('has an error of Live in any view', async () => {
+    await startLive();
+    await at('#tab-users').click();
+    endpoint.faults.add({ kind: 'accessDenied' });
+    await waitForAnnouncement(/do not allow logs:/);
+  });
+
   it('keeps the focused incident as it is while its count grows', async () => {
     await startLive();
     await at('#tab-findings').click();

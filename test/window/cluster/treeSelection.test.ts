@@ -121,6 +121,10 @@ describe('several rows of the tree', () => {
     await window().page.getByRole('button', { name: 'Cancel' }).click();
     await window().openFile('notes.txt');
     assert.deepEqual(await window().tabs(), ['notes.txt']);
+    assert.equal(
+      endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length,
+      1,
+    );
   });
 
   it('ask only once whether to open the AWS console, if the answer is Cancel', async () => {

@@ -11,7 +11,9 @@ describe('an explorer that stays open for days', () => {
     askCompanion(window().settingsFile, { clockAheadMs });
 
   it('dates its rows in every view without a request, until they are reloaded, and again when paused', async () => {
-    const note = explorer.page.getByText(/^Read up to \w+ \d+, \d{4}, \d\d:\d\d UTC\./);
+    const note = explorer.page
+      .locator('.coverage')
+      .getByText(/^Read up to \w+ \d+, \d{4}, \d\d:\d\d UTC\./);
     const recentDay = explorer.page.locator('.row.day', { hasText: /today|yesterday/ });
     const fetches = (): number =>
       lab.endpoint.requests.filter(({ operation }) => operation.endsWith('LogEvents')).length;

@@ -7,8 +7,10 @@ import type { ExplorerFacts } from '../explorerFacts';
 /** Not the incident itself, which would keep an outdated record in memory. */
 type KnownIncident = Pick<Incident, 'id' | 'level' | 'users' | 'timeUsecs' | 'lastUsecs'>;
 
-/** Beyond this, incidents and their users are only counted. */
+/** Further incidents of one check are only counted. */
 const maxNamed = 3;
+/** Beyond this, another user is no news: someone may be trying many names. */
+const maxUsers = 3;
 
 /** Finds the incidents that Live brings, so that a screen reader can announce each once. */
 export class NewIncidents {
@@ -24,13 +26,15 @@ export class NewIncidents {
     const open = incidents.map(({ incident }) => incident);
     const known = new Map(open.map((incident) => [incident.id, toKnownIncident(incident)]));
     this.known = known;
-    if (before === undefined || arrivals === undefined || live === 'off') return [];
-    const vanished = [...before.values()].filter(({ id }) => !known.has(id));
+    if (arrivals === undefined || live === 'off') return [];
+    const vanished = [...(before?.values() ?? [])].filter(({ id }) => !known.has(id));
     const sentences = open.flatMap((incident) => {
+      // Live can begin before the first check of the rules.
+      if (before === undefined && incident.timeUsecs < arrivals.sinceUsecs) return [];
       // A search may have read older events. Live's own can be up to an hour late.
       if (!incident.isOngoing && incident.lastUsecs < arrivals.sinceUsecs - hourUsecs) return [];
       // The id changes when a slower HSM delivers an earlier event.
-      const same = before.get(incident.id) ?? vanished.find((one) => overlaps(one, incident));
+      const same = before?.get(incident.id) ?? vanished.find((one) => overlaps(one, incident));
       if (same !== undefined && !hasNews(same, incident)) return [];
       const sentence =
         same === undefined ? 'New incident, {0}: {1}.' : 'Changed incident, {0}: {1}.';
@@ -53,7 +57,7 @@ function overlaps(one: KnownIncident, other: KnownIncident): boolean {
 function hasNews(before: KnownIncident, now: KnownIncident): boolean {
   return (
     (now.level === 'critical' && before.level !== 'critical') ||
-    (before.users.length < maxNamed && now.users.length > before.users.length) ||
+    (before.users.length < maxUsers && now.users.length > before.users.length) ||
     now.lastUsecs - before.lastUsecs > hourUsecs
   );
 }

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { shortHsm } from '../../../log/syntax/hsmId';
 import { formatTableCell } from '../../../log/export/decodedCell';
-import type { EventColumn } from '../../../log/export/decodedColumns';
+import { columnTitle, type EventColumn } from '../../../log/export/decodedColumns';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { certificateOperationByName } from '../../../log/reference/certificateEvents';
 import { opcodeByStem } from '../../../log/reference/opcodes';
@@ -141,7 +141,11 @@ function buildEventLine(
     ...(gaps.length > 0 && { missing: gaps }),
   };
   // The table of a single HSM has no column for it.
-  const shown = hasOneHsm ? { ...line, hsms: [] } : line;
+  const shown = {
+    ...line,
+    hsms: hasOneHsm ? [] : line.hsms,
+    cells: columns.map((column, at) => `${columnTitle(column)}: ${cells?.[at] ?? ''}`),
+  };
   return { ...line, label: formatRowLabel(shown, time, format) };
 }
 

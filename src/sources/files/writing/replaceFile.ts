@@ -117,7 +117,7 @@ function isMounted(path: string): boolean {
 }
 
 /** Turns an error of the system into a `HumanError`, and returns any other as it is. */
-function writeError(error: unknown): unknown {
+export function writeError(error: unknown): unknown {
   const { code = '', syscall } = error as NodeJS.ErrnoException;
   if (syscall === undefined) return error;
   if (syscall !== 'rename' || ![...unsupported, ...refusals].includes(code)) {

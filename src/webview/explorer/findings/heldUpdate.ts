@@ -2,7 +2,7 @@ import type { FindingsViewModel } from '../../../answers/explorerModel/findings/
 
 /**
  * Whether an update from Live should wait until the focus leaves the view. Drawing replaces the focused element, so a
- * screen reader would begin an incident's story again with every new event. A new incident or step never waits.
+ * screen reader would begin an incident's story again with every new event. A new incident, step or warning never waits.
  */
 export function shouldHoldUpdate(
   view: HTMLElement,
@@ -17,12 +17,13 @@ export function shouldHoldUpdate(
   );
 }
 
-function outlineOf({ chosen, failures, verdict }: FindingsViewModel): string {
+function outlineOf({ chosen, notes, failures, verdict }: FindingsViewModel): string {
   const cards = [failures, verdict?.incidents, verdict?.reviewed].map((list) =>
     list?.items.map(({ id, level, group, steps }) => [id, level, group, steps.length]),
   );
   const lengths = [verdict?.changes, verdict?.excepted, verdict?.routine].map(
     (list) => list?.items.length,
   );
-  return JSON.stringify([chosen, cards, lengths]);
+  const warnings = notes.filter(({ isWarning, isTransient }) => isWarning && !isTransient);
+  return JSON.stringify([chosen, cards, lengths, warnings.length]);
 }

@@ -19,6 +19,8 @@ const headHeight = 24;
 const columnGap = 8;
 /** The margins, the incident's mark and the scroll bar. */
 const fixedWidth = 40;
+/** A narrower table, as at 400 % zoom, must scroll sideways anyway, and so keeps all its columns. */
+const minRoom = 480;
 
 export interface InventoryTableHost extends LinkHost {
   /** For screen readers. */
@@ -238,8 +240,9 @@ function sumWidths(columns: readonly ColumnView[]): number {
   return columns.reduce((sum, column) => sum + column.width + columnGap, fixedWidth);
 }
 
-/** The columns to leave out so that the table fits. None if it must scroll sideways anyway. */
+/** The columns to leave out so that the table fits. */
 function droppedColumns(columns: readonly ColumnView[], room: number): ReadonlySet<string> {
+  if (room < minRoom) return new Set();
   let width = sumWidths(columns);
   const dropped = new Set<string>();
   for (const column of columns.toSorted((one, other) => (other.drop ?? 0) - (one.drop ?? 0))) {
@@ -247,5 +250,5 @@ function droppedColumns(columns: readonly ColumnView[], room: number): ReadonlyS
     dropped.add(column.id);
     width -= column.width + columnGap;
   }
-  return width <= room ? dropped : new Set();
+  return dropped;
 }

@@ -81,8 +81,8 @@ class InventoryView implements PageView<ToInventory> {
       );
     this.table.show(message);
     if (hadFocus && (before?.lines ?? 0) * inventory.lines === 0) this.focus();
-    if (inventory.count !== '')
-      this.host.report({ answers: [inventory.count], notes: inventory.notes });
+    const notes = [...inventory.listings.filter(({ isWarning }) => isWarning), ...inventory.notes];
+    if (inventory.count !== '') this.host.report({ answers: [inventory.count], notes });
   }
 
   focus(): void {

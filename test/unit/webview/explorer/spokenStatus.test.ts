@@ -4,7 +4,7 @@ import type { PageNote } from '../../../../src/answers/explorerModel/viewModel';
 import { SpokenStatus } from '../../../../src/webview/explorer/spokenStatus';
 
 describe('the status that a screen reader announces', () => {
-  const cost = plainNote('AWS charges for each minute.');
+  const cost = { ...plainNote('AWS charges for each minute.'), isAboutLive: true };
   let spoken: SpokenStatus;
   beforeEach(() => {
     spoken = new SpokenStatus();
@@ -28,12 +28,19 @@ describe('the status that a screen reader announces', () => {
     assert.equal(takeLive('12 events', cost), '');
   });
 
-  it('answers a search in Live with its count and the warnings', () => {
-    const notes = [cost, warningNote('2 missing')];
+  it('answers a search in Live with its count and its caveats', () => {
+    const notes = [cost, plainNote('Not fully read')];
     takeLive('10 events', ...notes);
     spoken.expectAnswer();
-    assert.equal(takeLive('3 of 10 events', ...notes), '3 of 10 events. 2 missing.');
+    assert.equal(takeLive('3 of 10 events', ...notes), '3 of 10 events. Not fully read.');
     assert.equal(takeLive('4 of 11 events', ...notes), '');
+  });
+
+  it('has a later gap, but not the same one after a replay', () => {
+    const gap = { ...warningNote('2 missing'), isBrief: true };
+    const none = { ...plainNote('None missing'), isBrief: true };
+    const said = [[gap], [], [gap], [none], [gap]].map((notes) => takeLive('9 events', ...notes));
+    assert.deepEqual(said, ['2 missing.', '', '', 'None missing.', '2 missing.']);
   });
 
   it('has an error of Live again if it returns', () => {

@@ -33,7 +33,7 @@ describe('the incidents that Live announces', () => {
   it('are named again if another user joins, or if they return after a pause', () => {
     const first = [...quiet, ...refusals(60, 7)];
     const second = [...first, ...refusals(90, 7, 'carol')];
-    assert.equal(take(first), '');
+    assert.match(take(first), /bob/);
     assert.match(take(second), /carol/);
     assert.match(take([...second, ...refusals(9000, 7)]), /bob/);
   });
