@@ -14,7 +14,7 @@ import { version } from '../version';
 import { LineTransport } from './lineTransport';
 import { AnswerPager, pageSchema } from './pages';
 import { ServedLogs } from './servedLogs';
-import { instructions, tools } from './tools';
+import { instructions, type Tool, tools } from './tools';
 
 /** Answers requests until the input ends or `stopping` is aborted. */
 export async function serveMcp(
@@ -41,12 +41,11 @@ export async function serveMcp(
 
 function createServer(logs: ServedLogs): McpServer {
   const server = new McpServer({ name: 'cloudhsm-logs', version }, { instructions });
-  const cursor = z.string().optional().describe('From the last answer, for its next page.');
   for (const [name, tool] of Object.entries(tools)) {
     const pages = new AnswerPager(name);
     const config = {
       description: tool.description,
-      inputSchema: z.strictObject({ ...tool.input, cursor }),
+      inputSchema: buildInputSchema(tool),
       outputSchema: pageSchema(tool.lists),
       annotations: { readOnlyHint: true, idempotentHint: true, openWorldHint: false },
     };
@@ -57,6 +56,26 @@ function createServer(logs: ServedLogs): McpServer {
     );
   }
   return server;
+}
+
+/** Some clients fill in every argument. An optional one that is `""`, `[]` or `null` therefore counts as absent. */
+function buildInputSchema({ input, mayBeEmpty }: Tool) {
+  const cursor = z.string().optional().describe('From the last answer, for its next page.');
+  const shape = { ...input, cursor };
+  const optional = Object.entries(shape)
+    .filter(([, schema]) => schema instanceof z.ZodOptional)
+    .map(([name]) => name);
+  const dropUnused = (given: object): object => {
+    const all = Object.entries(given);
+    const used = all.filter(([name, value]) => !optional.includes(name) || !isEmpty(value));
+    if (used.length > 0) return Object.fromEntries(used);
+    return Object.fromEntries(all.filter(([name, value]) => name === mayBeEmpty && value === ''));
+  };
+  return z.preprocess(dropUnused, z.strictObject(shape));
+}
+
+function isEmpty(value: unknown): boolean {
+  return value === null || value === '' || (Array.isArray(value) && value.length === 0);
 }
 
 async function resultOf(ask: () => Promise<object>): Promise<CallToolResult> {

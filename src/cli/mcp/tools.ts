@@ -47,9 +47,11 @@ ${Object.entries(searchFields)
 
 const where = z.string().max(4096).optional().describe(searchLanguage);
 
-interface Tool {
+export interface Tool {
   readonly description: string;
   readonly input: z.ZodRawShape;
+  /** An optional argument for which `""` is a value, if no other argument has one. */
+  readonly mayBeEmpty?: string;
   /** Describes the rows of each list in the answer. */
   readonly lists: Readonly<Record<string, string>>;
   answer(input: object, logs: ServedLogs): Promise<ToolAnswer>;
@@ -177,6 +179,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         ),
       user: z.string().max(256).optional().describe('A user name.'),
     },
+    mayBeEmpty: 'user', // someone can try to log in without a name
     lists: {
       lives: 'Each creation and deletion, since a handle or name can be used again.',
       gaps: 'Missing events that could hide more.',

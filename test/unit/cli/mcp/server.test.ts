@@ -94,6 +94,29 @@ describe('the MCP server', () => {
     });
   }
 
+  it('treats an empty optional argument of any tool as absent @slow', async () => {
+    const assistant = await start(['--sample']);
+    const needed: Record<string, Row> = { history: { key: '262155' }, explain: { text: '0xa3' } };
+    for (const { name, inputSchema } of (await assistant.client.listTools()).tools) {
+      const { totals } = await assistant.page(name, needed[name]);
+      const names = Object.keys(inputSchema.properties ?? {});
+      assert.ok(names.includes('cursor'));
+      for (const empty of ['', [], null]) {
+        const filled = { ...Object.fromEntries(names.map((one) => [one, empty])), ...needed[name] };
+        assert.deepEqual((await assistant.page(name, filled)).totals, totals, name);
+      }
+    }
+    assert.match(await assistant.error('explain', { text: '' }), /text/);
+    assert.match(await assistant.error('events', { unknown: '' }), /unknown/);
+  });
+
+  it('gives the history of the empty user name if nothing else is asked for', async () => {
+    const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': auditLog(loginOf('')) })]);
+    for (const input of [{ user: '' }, { user: '', key: null, cursor: '' }])
+      assert.equal((await assistant.page('history', input)).totals.events, 1);
+    assert.match(await assistant.error('history', { user: null, key: '' }), /Specify either/);
+  });
+
   it('lists the same events as decode, newest first, each with a search that finds it @slow', async () => {
     const assistant = await start(['--sample']);
     const args = ['decode', '--sample', '--format', 'ndjson', '--who', '--where', 'is:failed'];
