@@ -58,6 +58,11 @@ export interface CliCommand {
   run(args: CommandArgs, io: Io): Promise<number>;
 }
 
+/** Whether an option with this placeholder takes a file or a folder. */
+export function takesPath(placeholder: CliOption['value']): boolean {
+  return placeholder === 'FILE' || placeholder === 'DIR';
+}
+
 export function stringValue({ values }: CommandArgs, name: string): string | undefined {
   const value = values[name];
   return typeof value === 'string' ? value : undefined;

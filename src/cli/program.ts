@@ -9,6 +9,7 @@ import {
 } from './command';
 import type { Io } from './io';
 import { OutOfMemory } from '../answers/input/memory';
+import { expandHome } from './parsing/homeArguments';
 import { expandPatterns } from './parsing/patternArguments';
 import { version } from './version';
 import { suggestSearch } from './parsing/searchHint';
@@ -27,7 +28,7 @@ export async function runProgram(
 ): Promise<number> {
   const typed = parseCommandLine(args, await loadCommands(args[0]), io.width);
   const piped = typed.kind === 'mistake' ? typed.piped : undefined;
-  const meant = await expandPatterns(piped ?? typed, io.platform);
+  const meant = await expandPatterns(await expandHome(piped ?? typed, io.platform), io.platform);
   onLoaded?.(meant.kind === 'run' && meant.command.isGate?.(meant.args) === true);
   // An empty standard input does not replace a missing operand, so that a broken script still fails.
   const isMeant = piped === undefined || (await io.hasPipedInput?.()) === true;

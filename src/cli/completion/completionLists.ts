@@ -1,5 +1,5 @@
 import { commonOptions, optionsOf } from '../options/commonOptions';
-import type { CliCommand, CliOption } from '../command';
+import { type CliCommand, type CliOption, takesPath } from '../command';
 
 export type CompletionWord = readonly [word: string, meaning: string];
 
@@ -38,7 +38,7 @@ export function buildCompletionLists(commands: readonly CliCommand[]): readonly 
                   command: name,
                   option: `--${option}`,
                   words: Object.entries((choices ?? items ?? prefixes)?.() ?? {}),
-                  takesFiles: value === 'FILE' || value === 'DIR',
+                  takesFiles: takesPath(value),
                   isList: items !== undefined,
                   arePrefixes: prefixes !== undefined,
                 },
