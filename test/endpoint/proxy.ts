@@ -1,5 +1,11 @@
 import { once } from 'node:events';
-import { createServer, request as send, type IncomingMessage } from 'node:http';
+import {
+  createServer,
+  request as send,
+  type IncomingMessage,
+  type ServerResponse,
+} from 'node:http';
+import { createServer as createTlsServer } from 'node:https';
 import { connect, type AddressInfo, type Socket } from 'node:net';
 import { pipeline } from 'node:stream';
 import { TLSSocket } from 'node:tls';
@@ -14,7 +20,7 @@ export interface TunnelRefusal {
 
 /** A fake corporate proxy that records requests. */
 export interface Proxy {
-  /** `http://127.0.0.1:<port>` */
+  /** `http://127.0.0.1:<port>`, or `https://localhost:<port>` if it has a certificate of its own. */
   readonly url: string;
   /** `GET http://host/`, or `CONNECT host:443` for a tunnel, oldest first. */
   readonly requests: string[];
@@ -31,8 +37,13 @@ export interface Proxy {
  * Starts a local proxy.
  * @param target receives all requests, whatever their host
  * @param certificate is shown at the other end of each tunnel. Without one, tunnels are refused.
+ * @param own is shown by the proxy itself
  */
-export async function startProxy(target: string, certificate?: Certificate): Promise<Proxy> {
+export async function startProxy(
+  target: string,
+  certificate?: Certificate,
+  own?: Certificate,
+): Promise<Proxy> {
   const tunnels = new Set<Socket>();
   const requests: string[] = [];
   let authorization: string | undefined;
@@ -40,7 +51,8 @@ export async function startProxy(target: string, certificate?: Certificate): Pro
     requests.push(`${method} ${url}`);
     authorization = headers['proxy-authorization'];
   };
-  const server = createServer((request, response) => {
+  const server = own === undefined ? createServer() : createTlsServer(own);
+  server.on('request', (request: IncomingMessage, response: ServerResponse) => {
     note(request);
     const { method, headers } = request;
     const onward = send(target, { method, headers }, (answer) => {
@@ -62,8 +74,9 @@ export async function startProxy(target: string, certificate?: Certificate): Pro
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
+  const origin = own === undefined ? 'http://127.0.0.1' : 'https://localhost';
   const proxy: Proxy = {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `${origin}:${(server.address() as AddressInfo).port}`,
     requests,
     authorization: () => authorization,
     refusal: certificate === undefined ? { status: 403 } : undefined,

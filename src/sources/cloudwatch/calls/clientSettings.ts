@@ -131,7 +131,7 @@ async function loadCertificates(bundle: string | undefined): Promise<string[] | 
 async function createAgents(choice: ProxyChoice | undefined, ca: string[] | undefined) {
   if (choice === undefined) return ca && { httpsAgent: { ca } };
   const { ProxyAgent } = await import(/* webpackChunkName: "proxy" */ './proxyAgents.js');
-  const agent = new ProxyAgent(choice, ca);
+  const agent = new ProxyAgent(choice, { ...sharedAgentOptions, ...(ca && { ca }) });
   return { httpAgent: agent, httpsAgent: agent };
 }
 

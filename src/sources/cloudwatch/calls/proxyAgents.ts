@@ -9,33 +9,50 @@ import { HumanError } from '../../humanError';
 import { parseProxyAddress } from './proxyAddress';
 import type { ProxyChoice } from './proxyChoice';
 
-/** Same as the SDK's default agents. */
-const options = { keepAlive: true, maxSockets: 50 };
+/** Node.js hands each request to this method of an agent. Its types leave the method out. */
+interface RequestQueue {
+  addRequest(request: http.ClientRequest, options: AgentConnectOpts): void;
+}
+
+/** `ca` applies to the servers, and to a proxy with an `https://` address. */
+type PoolOptions = Pick<https.AgentOptions, 'keepAlive' | 'maxSockets' | 'timeout' | 'ca'>;
 
 /**
  * A keep-alive agent that routes each request directly or through a proxy. The `proxy-agent`
  * package does this too, but would add SOCKS and a script interpreter.
  */
 export class ProxyAgent extends Agent {
-  private readonly direct = { http: new http.Agent(options), https: new https.Agent(options) };
+  private readonly direct: Readonly<Record<'http' | 'https', http.Agent>>;
   private readonly proxies = new Map<string, http.Agent>();
 
   constructor(
     private readonly proxyFor: ProxyChoice,
-    private readonly ca?: string[],
+    private readonly pooling: PoolOptions,
   ) {
-    super(); // only routes: the delegate agents pool the connections
+    // The delegates pool the connections, but without this, every request says `Connection: close`.
+    super({ keepAlive: true });
+    this.direct = { http: new http.Agent(pooling), https: new https.Agent(pooling) };
+  }
+
+  /**
+   * Delegates before the request's headers are written. The base class does so afterwards, and an `http:` request
+   * on a reused connection would then lack its full URL and the proxy's password.
+   */
+  addRequest(request: http.ClientRequest, options: AgentConnectOpts): void {
+    const to = { ...options, secureEndpoint: this.isSecureEndpoint(options) };
+    const delegate = this.connect(request, to) as http.Agent & RequestQueue;
+    delegate.addRequest(request, to);
   }
 
   override connect(_request: http.ClientRequest, to: AgentConnectOpts): http.Agent {
-    if (to.secureEndpoint && this.ca) to.ca = this.ca;
+    if (to.secureEndpoint && this.pooling.ca) to.ca = this.pooling.ca;
     const scheme = to.secureEndpoint ? 'https' : 'http';
     const host = to.host ?? 'localhost';
     const name = host.includes(':') ? `[${host}]` : host;
     const proxy = this.proxyFor(new URL(`${scheme}://${name}:${to.port}`));
     if (proxy === undefined) return this.direct[scheme];
     const key = `${scheme} ${proxy}`;
-    return getOrAdd(this.proxies, key, () => proxyAgent(scheme, proxy));
+    return getOrAdd(this.proxies, key, () => proxyAgent(scheme, proxy, this.pooling));
   }
 
   override destroy(): void {
@@ -44,7 +61,7 @@ export class ProxyAgent extends Agent {
   }
 }
 
-function proxyAgent(scheme: 'http' | 'https', address: string): http.Agent {
+function proxyAgent(scheme: 'http' | 'https', address: string, options: PoolOptions): http.Agent {
   const { url, authorization } = parseProxyAddress(address);
   if (!URL.canParse(url) || !/^https?:$/.test(new URL(url).protocol)) {
     throw new HumanError(
