@@ -78,7 +78,7 @@ export interface HsmFacts {
 
 /** Whether an HSM in this state should produce logs and metrics. Source: API Reference, Hsm. */
 export function isInService(state: string | undefined): boolean {
-  return state !== 'CREATE_IN_PROGRESS' && state !== 'DELETE_IN_PROGRESS' && state !== 'DELETED';
+  return state !== 'CREATE_IN_PROGRESS' && state !== 'DELETE_IN_PROGRESS';
 }
 
 /** CloudWatch can take this long to update a stream's last event time. */

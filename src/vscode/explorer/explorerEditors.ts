@@ -178,6 +178,11 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       saveState: (state) =>
         this.states.set({ uri: uri.toString(), column: panel.viewColumn }, state),
       showCluster: (wanted) => this.show(explorerUri(document.address), wanted, panel.viewColumn),
+      reloadHsms: () => {
+        // Tabs that share their events are reloaded together.
+        for (const one of this.tabs.values())
+          if (one.document.source === document.source) void this.listHsms(one);
+      },
     });
     this.refreshIfUnshown(tab);
     tab.open(request);
@@ -187,9 +192,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       if (panel.active && this.recent.delete(tab)) this.recent.add(tab);
     });
     const followed = this.host.knownListings.follow(uri, document.source.loading);
-    this.listHsms(tab).catch((error: unknown) => {
-      if (!tab.isClosed && !(error instanceof HumanError)) this.host.logError(error);
-    });
+    void this.listHsms(tab);
     panel.onDidDispose(() => {
       followed.dispose();
       this.tabs.delete(panel);
@@ -271,8 +274,12 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
     const { listHsms, loading, nowMs } = tab.document.source;
     if (listHsms === undefined || loading.isSuspended) return;
     const readAtUsecs = msToUsecs(nowMs());
-    const hsms = await listHsms(tab.closed);
-    tab.setCurrentHsms(hsms && { ids: hsms.map(({ id }) => id), readAtUsecs });
+    try {
+      const hsms = await listHsms(tab.closed);
+      tab.setCurrentHsms(hsms && { ids: hsms.map(({ id }) => id), readAtUsecs });
+    } catch (error) {
+      if (!tab.isClosed && !(error instanceof HumanError)) this.host.logError(error);
+    }
   }
 
   /** Finds a tab by URI, preferring the given column. */

@@ -59,6 +59,8 @@ export interface TabEditor {
   readonly saveState: (state: PageState) => void;
   /** Opens or reveals the tab of the whole cluster. */
   readonly showCluster: (request: TabRequest) => Promise<void>;
+  /** Asks CloudHSM again which HSMs exist. */
+  readonly reloadHsms: () => void;
 }
 
 /**
@@ -373,7 +375,10 @@ export class ExplorerTab implements vscode.Disposable {
 
   private requestRead(action: ReadAction): void {
     const { search } = this;
-    if (action.kind === 'reload') this.document.source.requestRetries?.();
+    if (action.kind === 'reload') {
+      this.document.source.requestRetries?.();
+      this.editor.reloadHsms();
+    }
     const isRest = action.kind === 'readRestOfSearch';
     const outdated = isRest ? this.restOfSearch.begin(search.text) : undefined;
     this.loading.loader.request(action, search, outdated);

@@ -3,7 +3,7 @@ import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { seedScript } from '../../fixtures/cluster/seededScript';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
-import { rowMenu } from '../treeActions';
+import { editorAction, rowMenu } from '../treeActions';
 import { useWindow } from '../useWindow';
 
 const ClusterId = 'cluster-abcdefghij2';
@@ -54,5 +54,23 @@ describe('the findings of a cluster with an HSM that AWS no longer lists', () =>
       .waitFor();
     await takePicture(window(), 'gone-hsm');
     assert.equal(await findings.getByRole('region', { name: 'Happening now' }).count(), 0);
+  });
+
+  it('learn of its deletion from Reload Events', async () => {
+    const { clusters } = endpoint.surroundings;
+    const cluster = clusters[0]!;
+    const listAs = (State: string): void => {
+      const hsm = { HsmId: 'hsm-bbbbbbbbbbb', State, AvailabilityZone: 'us-east-1a' };
+      clusters[0] = { ...cluster, Hsms: [...cluster.Hsms, hsm] };
+    };
+    listAs('ACTIVE');
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('ours');
+    await rowMenu(window(), ClusterId, 'Open Cluster Decoded');
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
+    await explorer.findings.getByText('hsm-bbbbbbbbbbb has been silent').first().waitFor();
+    listAs('DELETED');
+    await editorAction(window(), 'Reload Events');
+    await explorer.findings.getByText('hsm-bbbbbbbbbbb no longer exists').first().waitFor();
   });
 });

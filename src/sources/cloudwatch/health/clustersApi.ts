@@ -36,7 +36,7 @@ export async function openClustersApi(connection: ServiceConnection, options?: C
   return { DescribeClusters: bindSdkCommand(client, DescribeClustersCommand) };
 }
 
-/** Converts a cluster from the response. Returns nothing if it has no ID. */
+/** Converts a cluster from the response, without its deleted HSMs. Returns nothing if it has no ID. */
 export function clusterFacts(answer: Cluster): ClusterFacts | [] {
   const { ClusterId, Hsms = [], TagList = [] } = answer;
   if (ClusterId === undefined) return [];
@@ -52,7 +52,7 @@ export function clusterFacts(answer: Cluster): ClusterFacts | [] {
     networkType: answer.NetworkType,
     typeRollbackUntilMs: answer.HsmTypeRollbackExpiration?.getTime(),
     hsms: Hsms.flatMap(({ HsmId, State, StateMessage, AvailabilityZone, EniIp, EniIpV6 }) =>
-      HsmId === undefined
+      HsmId === undefined || State === 'DELETED'
         ? []
         : {
             id: HsmId,

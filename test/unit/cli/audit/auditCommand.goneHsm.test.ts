@@ -65,6 +65,16 @@ describe('the audit of an HSM whose log stops without an end marker @slow', () =
     );
   });
 
+  it('treats it as not listed if AWS lists it as DELETED', async () => {
+    seed(silence);
+    list(staying);
+    const unlisted = await audit();
+    const { clusters } = endpoint.surroundings;
+    const deleted = { HsmId: ended, State: 'DELETED', AvailabilityZone: 'us-east-1a' };
+    clusters[0] = { ...clusters[0]!, Hsms: [...clusters[0]!.Hsms, deleted] };
+    assert.deepEqual(await audit(), unlisted);
+  });
+
   it('does not report it again after a baseline in which it was silent', async () => {
     seed(silence);
     list(staying, ended);
