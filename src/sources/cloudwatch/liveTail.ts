@@ -4,7 +4,7 @@ import type { AwsConnection } from '../model/connection';
 import { HumanError } from '../humanError';
 import type { LiveEvent, LiveUpdate } from '../model/logSource';
 import { isLogsEndpoint } from './calls/serviceConnection';
-import { awsCauseOf, awsErrorOf, namesKmsKey, proxyErrorNames } from './errors/awsErrorKind';
+import { awsCauseOf, awsErrorOf, namesKmsKey } from './errors/awsErrorKind';
 
 /** Regions of the partitions without live tail. Source: CloudWatch Logs User Guide, Live Tail. */
 const withoutLiveTail = /^(?:cn|us-gov)-/;
@@ -24,18 +24,19 @@ export function explainLiveTailRefusal(error: unknown): unknown {
   if (!(error instanceof HumanError)) return error;
   const cause = awsCauseOf(error);
   if (cause.signInCall !== undefined) return error;
-  if (cause.code === 'ENOTFOUND') {
-    return unavailable(
-      l10n.t(
-        'The host for Live Tail cannot be found from here. In a VPC it needs its own endpoint: {0}.',
-        'stream-logs',
-      ),
-      error.cause,
+  // The name that was not found can also be that of a proxy, or of a custom endpoint.
+  if (cause.hostname?.startsWith('stream-logs') === true) {
+    const message = l10n.t(
+      'The host for Live Tail, {0}, cannot be found from here ({1}). Check the DNS. In a VPC, Live Tail needs its own endpoint: stream-logs.',
+      cause.hostname,
+      cause.code ?? '',
     );
+    const nature = cause.code === 'EAI_AGAIN' ? 'passing' : 'unavailable';
+    return new HumanError(message, undefined, { nature, cause: error.cause });
   }
   if (error.nature === 'passing' || error.nature === 'signIn') return error;
-  const isOfProxy = Object.values<string>(proxyErrorNames).includes(cause.name);
-  if (isOfProxy || namesKmsKey(cause)) return unavailable(error.message, error.cause);
+  const isUnanswered = cause.liveTailHost !== undefined;
+  if (isUnanswered || namesKmsKey(cause)) return unavailable(error.message, error.cause);
   const sentence =
     cause.name === 'AccessDeniedException'
       ? l10n.t('The credentials in use do not allow logs:StartLiveTail.')

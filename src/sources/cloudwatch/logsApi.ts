@@ -4,6 +4,7 @@ import type {
   StartLiveTailRequest,
   StartQueryRequest,
 } from '@aws-sdk/client-cloudwatch-logs';
+import type { HttpRequest } from '@smithy/types';
 import type { Readable } from 'node:stream';
 import { awsErrorOf, isThrottling } from './errors/awsErrorKind';
 import { interceptEvents } from './calls/eventPages';
@@ -15,7 +16,7 @@ import {
   rejectEmptyResponses,
 } from './calls/clientSettings';
 import { observeRequests } from './calls/requestObservers';
-import { isLogsEndpoint, type ServiceConnection } from './calls/serviceConnection';
+import { resolveLiveTailConnection, type ServiceConnection } from './calls/serviceConnection';
 
 /** The CloudWatch Logs operations we call. All are read-only. */
 export type LogsApi = Awaited<ReturnType<typeof openLogsApi>>;
@@ -86,11 +87,8 @@ export async function openLogsApi(
     return client;
   };
   const client = await createClient(connection);
-  const { endpoint, ...atAws } = connection;
-  // A Logs VPC endpoint does not serve live tail. That has its own endpoint, reached through the
-  // public host name.
-  const liveClient =
-    endpoint !== undefined && isLogsEndpoint(endpoint) ? await createClient(atAws) : client;
+  const liveConnection = resolveLiveTailConnection(connection);
+  const liveClient = liveConnection === connection ? client : await createClient(liveConnection);
   return {
     DescribeLogGroups: bindSdkCommand(client, DescribeLogGroupsCommand),
     DescribeLogStreams: bindSdkCommand(client, DescribeLogStreamsCommand),
@@ -108,7 +106,10 @@ export async function openLogsApi(
       // and is billed.
       command.middlewareStack.add(
         (next) => async (args) => {
-          const result = await next(args);
+          const result = await next(args).catch((error: unknown) => {
+            const { hostname } = args.request as HttpRequest;
+            throw Object.assign(error as Error, { liveTailHost: hostname });
+          });
           const { body } = result.response as { readonly body: Readable };
           signal?.addEventListener('abort', () => body.destroy(), { once: true });
           return result;

@@ -78,6 +78,12 @@ export function isLogsEndpoint(endpoint: string): boolean {
   return URL.canParse(endpoint) && /(^|\.)logs(-fips)?\./.test(new URL(endpoint).hostname);
 }
 
+/** A Logs VPC endpoint does not serve Live Tail. That has its own endpoint, reached through the public host name. */
+export function resolveLiveTailConnection(connection: ServiceConnection): ServiceConnection {
+  const { endpoint, ...atAws } = connection;
+  return endpoint !== undefined && isLogsEndpoint(endpoint) ? atAws : connection;
+}
+
 function withEndpoint(
   connection: AwsConnection,
   endpoint: string,

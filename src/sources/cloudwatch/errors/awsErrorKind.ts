@@ -49,15 +49,16 @@ export interface AwsError {
   readonly address: string | undefined;
   /** The host that was not found. */
   readonly hostname: string | undefined;
+  /** The host of a Live Tail request that got no response. `logsApi.ts` notes it. */
+  readonly liveTailHost: string | undefined;
   /** The request that failed, if it was one for credentials. `signInFailures.ts` notes it. */
   readonly signInCall: SignInCall | undefined;
 }
 
 /** Accepts any thrown value. */
 export function awsErrorOf(thrown: unknown): AwsError {
-  const { name, code, message, $metadata, address, port, hostname, signInCall } = Object(
-    thrown,
-  ) as Readonly<Record<string, unknown>>;
+  const { name, code, message, $metadata, address, port, hostname, liveTailHost, signInCall } =
+    Object(thrown) as Readonly<Record<string, unknown>>;
   const text = typeof message === 'string' ? message : '';
   const metadata = Object($metadata) as { readonly httpStatusCode?: unknown };
   const status = metadata.httpStatusCode;
@@ -71,6 +72,7 @@ export function awsErrorOf(thrown: unknown): AwsError {
         ? `${address.includes(':') ? `[${address}]` : address}:${port}`
         : undefined,
     hostname: typeof hostname === 'string' ? hostname : undefined,
+    liveTailHost: typeof liveTailHost === 'string' ? liveTailHost : undefined,
     signInCall: signInCall as SignInCall | undefined,
   };
 }
@@ -268,6 +270,8 @@ function classifyCredentialsError({ message }: AwsError): AwsErrorKind {
 export interface AwsCall {
   readonly operation: AwsOperation;
   readonly connection: ServiceConnection;
+  /** See `AwsError.liveTailHost`. */
+  readonly liveTailHost?: string | undefined;
   readonly logGroup?: string;
   readonly logStream?: string;
   /** If the log group does not exist: those whose names contain its name. */

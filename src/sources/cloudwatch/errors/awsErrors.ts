@@ -44,6 +44,7 @@ import {
   explainUnknownCall,
 } from './serviceAdvice';
 import { awsAction, servicePrefix, serviceTitle } from '../calls/awsServices';
+import { resolveLiveTailConnection } from '../calls/serviceConnection';
 import type { ProfileInUse } from '../credentials/profiles';
 
 /** In characters. No message with ordinary names is this long. */
@@ -66,8 +67,9 @@ export function asksForSignIn(error: unknown): boolean {
 export function explainAwsError(thrown: unknown, call: AwsCall, profile?: ProfileInUse): unknown {
   if (thrown instanceof HumanError || isAbort(thrown)) return thrown;
   const error = awsErrorOf(thrown);
-  const kind = classifyAwsError(error, call.connection);
-  const given = chooseAdvice(kind, error, error.signInCall ?? call, profile);
+  const failed = findFailedCall(error, call);
+  const kind = classifyAwsError(error, failed.connection);
+  const given = chooseAdvice(kind, error, failed, profile);
   const { message, remedy, terminal, summary } =
     typeof given === 'string' ? { message: given, remedy: 'retry' as const } : given;
   if (thrown instanceof Error) dropQuotedRequest(thrown, kind);
@@ -79,6 +81,13 @@ export function explainAwsError(thrown: unknown, call: AwsCall, profile?: Profil
     connection: call.connection.name,
     nature: natures[kind],
   });
+}
+
+/** Requests for credentials and for Live Tail can go to another host than the connection's. */
+function findFailedCall({ signInCall, liveTailHost }: AwsError, call: AwsCall): AwsCall {
+  if (signInCall !== undefined) return signInCall;
+  if (call.operation !== 'StartLiveTail') return call;
+  return { ...call, connection: resolveLiveTailConnection(call.connection), liveTailHost };
 }
 
 /**

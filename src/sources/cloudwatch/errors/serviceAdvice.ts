@@ -110,7 +110,10 @@ export function endpointRemedy({ endpointSetBy }: ServiceConnection): Remedy {
 }
 
 /** Names the service, or its custom endpoint, for a message. */
-export function serviceName({ operation, connection: { endpoint, region } }: AwsCall): string {
+export function serviceName({ operation, connection, liveTailHost }: AwsCall): string {
+  const { endpoint, region } = connection;
+  if (endpoint === undefined && liveTailHost !== undefined)
+    return l10n.t('Live Tail at {0}', liveTailHost);
   if (endpoint === undefined) return l10n.t('{0} in {1}', serviceTitle(operation), region);
   const host = URL.canParse(endpoint) ? new URL(endpoint).host : endpoint;
   return isSignInOperation(operation) ? l10n.t('{0} at {1}', serviceTitle(operation), host) : host;
