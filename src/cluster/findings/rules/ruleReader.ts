@@ -36,12 +36,25 @@ export class RuleReader {
     const root = parseTree(this.text, errors, { allowTrailingComma: true });
     const [first] = errors;
     if (first !== undefined || root === undefined) {
+      this.checkConflict();
       // `CommaExpected` becomes “comma expected”.
       const code = first === undefined ? 'ValueExpected' : printParseErrorCode(first.error);
       const reason = code.replace(/\B(?=[A-Z])/g, ' ').toLowerCase();
       this.fail(first?.offset ?? 0, l10n.t('invalid JSON: {0}', reason));
     }
     return root;
+  }
+
+  /** Git cuts through the entries that two branches have added, so keeping both sides does not work. */
+  private checkConflict(): void {
+    const marker = this.text.search(/^(?:<{7}|>{7})/m);
+    if (marker < 0) return;
+    this.fail(
+      marker,
+      l10n.t(
+        'this is an unresolved Git merge conflict. Keeping both sides can break an entry, so take one side, and review the other side’s incidents again.',
+      ),
+    );
   }
 
   /** The parser is recursive, so a deep file would overflow the stack. */

@@ -69,6 +69,13 @@ describe('a rules file', () => {
 
   const faults: readonly (readonly [text: string, place: string, sentence: RegExp])[] = [
     ['{\n  "rules": [\n', '3:1', /invalid JSON/],
+    [
+      '{\n<<<<<<< HEAD\n"rules": []\n=======\n>>>>>>> other\n}',
+      '2:1',
+      /Git merge conflict.*take one side/,
+    ],
+    ['{\r\n"rules": []\r\n>>>>>>> other\r\n}', '3:1', /Git merge conflict/],
+    ['{ "rules": "<<<<<<< HEAD"', '1:26', /invalid JSON/],
     ['[]', '1:1', /object/],
     ['{ "rule": [] }', '1:3', /"rule" is not allowed here; expected one of: .*rules/],
     [ruleFile({ level: 'severe' }), '5:16', /"severe" must be one of: informational, low/],
