@@ -5,6 +5,7 @@ import { appendCompactly, getOrAdd } from '../../log/collections/maps';
 import { describeDamage } from '../../log/containers/notes/describeDamage';
 import { pythonMessage } from '../../log/containers/refusedFiles';
 import { isInUtf16, isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
+import { isInUserName } from '../../log/syntax/freeText';
 import { countLineEnds } from '../../log/syntax/textPositions';
 import { printable } from '../../log/text/printable';
 import { maskSecrets } from '../../log/text/secrets';
@@ -18,7 +19,7 @@ const eventStart = /Time\s*:\s*\d\d\/\d\d\/\d\d/;
 const recordStart = /^\s*\{.*"(?:opcode|message|@message)"\s*:/;
 
 /** A JSON record directly below an event, which was parsed as one of the event's lines. */
-const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\s*:/;
+const recordBelow = /\n.*usecs:\d{16}\\[nr]|\n\{.*"(?:opcode|message|@message)"\s*:/g;
 
 /** The result of reading a file, for reports. */
 export type FileResult = Readonly<
@@ -121,8 +122,10 @@ export class FileTally {
       getOrAdd(this.irregularities, kind, () => ({ count: 0, line })).count++;
       if (doubt !== 'other-text') continue;
       const text = batch.eventText(row);
-      const below = text.search(recordBelow);
-      if (below >= 0 && this.unread.length === 0)
+      const below = [...text.matchAll(recordBelow)].find(
+        ({ index }) => !isInUserName(text, index),
+      )?.index;
+      if (below !== undefined && this.unread.length === 0)
         yield ['damaged', otherFormMessage(line && line + countLineEnds(text, 0, below + 1))];
       // UTF-16 embedded in other text is reported by the file reader.
       if (isInUtf16(text)) yield ['damaged', otherEncodingMessage(line)];

@@ -5,7 +5,7 @@ import type { Container } from './container';
 import type { ContainerSink, ReaderOptions, UnwrapOptions, Unwrapper } from './unwrapper';
 import { colouredTexts } from './lines/colouredText';
 import { ContainerHead } from './containerHead';
-import { csvTable } from './csv/csvTable';
+import { blankQuotedCells, csvTable } from './csv/csvTable';
 import { escapedAfterCertificate, escapedLines } from './lines/escapedLines';
 import { json } from './json/jsonRecords';
 import { startsSubscriptionRecord } from './json/subscriptionRecords';
@@ -46,6 +46,14 @@ const containers: readonly Container[] = [
   rawText,
 ];
 
+/** The forms before CSV, except those that undo a tool's colours or quotes, which show only inside the cells. */
+const rivalsOfCsv = containers
+  .slice(
+    0,
+    containers.findIndex(({ name }) => name === 'csv'),
+  )
+  .filter((container) => !colouredTexts.includes(container) && container !== quotedLines);
+
 /** Bytes needed to detect a container. */
 export const headLength = 1 << 16;
 
@@ -58,7 +66,9 @@ export const headLength = 1 << 16;
 export function detectContainer(head: string, hasMore = false): Container | undefined {
   const text = withLineFeeds(head);
   const containerHead = new ContainerHead(text);
-  const found = containers.find((container) => container.recognises(containerHead));
+  const found = containers.find(
+    (container) => container.recognises(containerHead) && !isChosenByCell(container, containerHead),
+  );
   // If the first JSON record is damaged, wait for the next one.
   const isDamaged = containerHead.isJson && found?.isText === true && found !== certificateText;
   const mayBeText = found === rawText || found === certificateText;
@@ -67,6 +77,13 @@ export function detectContainer(head: string, hasMore = false): Container | unde
   const isTooEarly =
     hasMore && (isDamaged || isShort || (mayBeText && mayGetColumns(text, containerHead.isJson)));
   return isTooEarly ? undefined : found;
+}
+
+/** Whether only text in a quoted cell, such as a user name, makes CSV look like a form that is tried before it. */
+function isChosenByCell(container: Container, head: ContainerHead): boolean {
+  if (!rivalsOfCsv.includes(container)) return false;
+  const outside = blankQuotedCells(head);
+  return outside !== undefined && !container.recognises(outside);
 }
 
 /** The container of a text whose events cannot be read in place, such as JSON or CSV. */

@@ -1,5 +1,6 @@
 import { lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
+import { ContainerHead } from '../containerHead';
 import { rebuildFromCells, hasMoreNames, findMessageColumn } from './columns';
 import {
   parseCsvRecord,
@@ -25,6 +26,29 @@ export const csvTable: readonly Container[] = separators.map((separator) => ({
   recognises: ({ text, isJson }) => !isJson && isTable(text, separator),
   unwrap: (sink, options) => new CsvRecords(sink, options, separator),
 }));
+
+/** If the start of a file can be CSV, returns it with blanks for the text in its quoted cells. */
+export function blankQuotedCells({ text, isJson }: ContainerHead): ContainerHead | undefined {
+  const separator = isJson ? undefined : separators.find((one) => isTable(text, one));
+  if (separator === undefined) return undefined;
+  const header = parseCsvRecord(text, 0, true, separator);
+  let blanked = '';
+  for (let at = header?.next ?? 0; at < text.length;) {
+    const record = parseCsvRecord(text, at, true, separator);
+    if (record === undefined) break;
+    const { cells, next } = record;
+    // The command above a JSON document can look like a header. JSON has no line break in a string.
+    const isRow = cells.length === header?.cells.length && !/^\s*[[{]/.test(text.slice(at, next));
+    for (const cell of cells) {
+      const isQuoted =
+        cell.quoted && (cell.end + 1 >= text.length || endsWhole(text, cell, separator));
+      if (isQuoted && (isRow || text.slice(cell.start, cell.end).includes('\n')))
+        blanked = (blanked + text.slice(blanked.length, cell.start)).padEnd(cell.end);
+    }
+    at = next;
+  }
+  return new ContainerHead(blanked + text.slice(blanked.length));
+}
 
 function isTable(head: string, separator: Separator): boolean {
   const header = parseCsvRecord(head, 0, false, separator);
