@@ -195,7 +195,7 @@ function formatConclusion(verification: Verification): readonly string[] {
       l10n.t(
         'Only the oldest events are missing. If the retention period used to be shorter, they have expired: make a new checkpoint.',
       ),
-    describeUncoveredEvents(ranges),
+    describeUncoveredEvents(ranges, saved === undefined ? 'copy' : 'checkpoint'),
   ];
   return sentences.filter((sentence) => typeof sentence === 'string');
 }

@@ -5,6 +5,7 @@ import {
   checkpointTimes,
 } from '../../cluster/checkpoints/checkpoint';
 import { compareBoots } from '../../cluster/checkpoints/comparison';
+import { DayEvents } from '../../cluster/checkpoints/dayEvents';
 import type { ComparedRange, RangeVerdict } from '../../cluster/checkpoints/ranges';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import { atOnce, type StepRunner } from '../../log/collections/slices';
@@ -125,7 +126,7 @@ export async function verifyGroupedLogs(
       sinceUsecs: sinceMs === undefined ? undefined : msToUsecs(sinceMs),
       untilUsecs: untilMs === undefined ? undefined : msToUsecs(untilMs),
       expiryUsecs: expiry && msToUsecs(expiry.before),
-      coveredUntilUsecs: saved && coveredUntil(saved.checkpoint),
+      coveredUntilUsecs: 'made' in reference ? coveredUntil(reference) : copiedUntil(reference),
       hasUnread: logs.hasUnread,
     }),
     l10n.t('Comparing the events'),
@@ -171,9 +172,24 @@ function decideResult(
 function coveredUntil(checkpoint: Checkpoint): (boot: BootName) => number {
   const delivered = msToUsecs(checkpoint.made - settleMs);
   const { to } = checkpointTimes(checkpoint);
-  const idOf = ({ hsm }: BootName): string | undefined => hsmIdIn(hsm ?? '') ?? hsm;
-  const hsms = new Set(checkpoint.boots.map(idOf));
-  return (boot) => (hsms.has(idOf(boot)) ? Math.min(to, delivered) : delivered);
+  const hsms = new Set(checkpoint.boots.map(identifyHsm));
+  return (boot) => (hsms.has(identifyHsm(boot)) ? Math.min(to, delivered) : delivered);
+}
+
+/** The time (Unix µs) of a copy's last event of an HSM. A copy need not have every HSM. */
+function copiedUntil({ boots }: GroupedLogs): (boot: BootName) => number {
+  const lastUsecs = new Map<string | undefined, number>();
+  const until = (boot: BootName): number => lastUsecs.get(identifyHsm(boot)) ?? -Infinity;
+  for (const boot of boots.filter(({ kind }) => kind !== 'certificates')) {
+    const lastDay = [...boot.days.keys()].reduce((last, day) => Math.max(last, day), 0);
+    const events = new DayEvents(boot.kind, lastDay, [boot]);
+    lastUsecs.set(identifyHsm(boot), Math.max(until(boot), events.extent(events.rows).to));
+  }
+  return until;
+}
+
+function identifyHsm({ hsm }: BootName): string | undefined {
+  return hsmIdIn(hsm ?? '') ?? hsm;
 }
 
 export function countByVerdict(ranges: readonly ComparedRange[]): Verification['events'] {

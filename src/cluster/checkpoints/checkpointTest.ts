@@ -83,7 +83,7 @@ function shortenedRetention({ shortened: sentence, sha256 }: CheckpointTest): Ob
     : [{ rule: 'retention-changed', subject: sha256, headline, sentence }];
 }
 
-/** The audit events that are older than the checkpoint, but not in it. */
+/** The audit events that are older than the checkpoint or copy, but not in it. */
 export function findUncoveredEvents(ranges: readonly ComparedRange[]):
   | {
       readonly events: number;
@@ -104,13 +104,18 @@ export function findUncoveredEvents(ranges: readonly ComparedRange[]):
   };
 }
 
-/** Says which earlier events a checkpoint lacks, if any. */
-export function describeUncoveredEvents(ranges: readonly ComparedRange[]): string | undefined {
+/** Says which earlier events a checkpoint or copy lacks, if any. */
+export function describeUncoveredEvents(
+  ranges: readonly ComparedRange[],
+  reference: 'checkpoint' | 'copy',
+): string | undefined {
   const uncovered = findUncoveredEvents(ranges);
   if (uncovered === undefined) return undefined;
   const [first, last] = uncovered.days;
   return l10n.t(
-    'Earlier events that the checkpoint lacks are not verified: {0} ({1}).',
+    reference === 'copy'
+      ? 'Earlier events that the copy lacks are not verified: {0} ({1}).'
+      : 'Earlier events that the checkpoint lacks are not verified: {0} ({1}).',
     formatInteger(uncovered.events),
     [
       ...uncovered.hsms.slice(0, 3).map(formatName),
@@ -160,7 +165,7 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
   }[test.result];
   if (test.events.expired > 0)
     notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
-  return notes.concat(describeUncoveredEvents(test.ranges) ?? []);
+  return notes.concat(describeUncoveredEvents(test.ranges, 'checkpoint') ?? []);
 }
 
 export function isChangedOrMissing({ verdict }: ComparedRange): boolean {

@@ -43,7 +43,7 @@ export interface DayRange {
   /** The lowest and the highest sequence number. */
   readonly sequences: SequenceRun | undefined;
   readonly events: number;
-  /** Of added events: how many are so old that the checkpoint should have them. */
+  /** Of added events: how many are so old that the checkpoint or copy should have them. */
   readonly earlier?: number;
   /** Against a copy: the first `maxDifferences` events of a range that differs. */
   readonly differences?: readonly EventDifference[];

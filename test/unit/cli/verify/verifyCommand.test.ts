@@ -352,3 +352,22 @@ describe('verify', () => {
     });
   });
 });
+
+describe('verify against a copy that lacks events', () => {
+  it('names those before its last event of their HSM, and still exits with 0', async () => {
+    const copy = withoutEvents(5, 6).filter((event) => !isEvent(event, hsmA, 0x2c));
+    const { code, stdout } = await runVerify(rawFiles(events), copy);
+    assert.equal(code, 0);
+    assert.match(
+      stdout,
+      / 3 added\.\nEarlier events that the copy lacks are not verified: 2 \(hsm-a4tzqk7wnme, 2026-03-02\)/,
+    );
+  });
+
+  it('does not name events that only precede those of another HSM', async () => {
+    for (const copy of [withoutEvents(9, 0x2c), withoutEvents(0, 0x2c)]) {
+      const { stdout } = await runVerify(rawFiles(events), copy);
+      assert.match(stdout, / added\.\nVerified/);
+    }
+  });
+});
