@@ -323,7 +323,10 @@ export class InputNotes {
     this.identifyFaults();
   }
 
-  /** Whether a compressed file belongs to a client log that was read, and does not lie there in another form too. */
+  /**
+   * Whether a skipped file is a compressed rotation of a client log that was read, so that lines of that log are
+   * missing. Nothing is missing if an unpacked or `.gz` copy of the file is in the same folder.
+   */
   private isUnreadRotation(file: string): boolean {
     const unpacked = file.replace(packedEnding, '');
     if (unpacked === file || !this.clientStems.has(stemOf(unpacked))) return false;

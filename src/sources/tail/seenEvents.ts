@@ -189,7 +189,7 @@ export class SeenEvents {
     }
   }
 
-  /** Forgets the events that are older than any look goes back. */
+  /** Frees memory by forgetting events so old that no search for late events will read them again. */
   private sweep(): void {
     if (this.confirmed - this.sweptAt < sweepEveryMs) return;
     this.sweptAt = this.confirmed;

@@ -160,7 +160,10 @@ function findLead(
   return end - 1;
 }
 
-/** The position at `lead`, or else that of a later event of its action from which the record takes its sender. */
+/**
+ * Returns the position of the event that stands for an action. That is normally the event at index `lead`. If that
+ * event has no sender, and another HSM's copy of it before index `end` shows one, the copy is chosen instead.
+ */
 export function preferNamingCopy(
   events: EventColumns,
   positions: Uint32Array,

@@ -63,7 +63,10 @@ export interface Finding<Row extends FactRow = FactRow> extends Grade {
   readonly beganUsecs?: number | undefined;
   /** Whether it was still failing at the end of the period, which makes it high. */
   readonly isOngoing?: boolean | undefined;
-  /** Whether it can never end, although it is not ongoing. Like an ongoing one, it is no mere repeat. */
+  /**
+   * Whether it describes a permanent state, such as the silence of a deleted HSM. Such a finding is not ongoing,
+   * but it is never treated as a repeat of an earlier finding.
+   */
   readonly isFinal?: boolean | undefined;
   /** Whether it describes the circumstances of an incident, rather than what was done to keys and users. */
   readonly isCircumstantial?: boolean | undefined;

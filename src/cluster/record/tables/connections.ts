@@ -185,7 +185,10 @@ export class BootConnections {
     return this.gapEndsUsecs[this.gaps.indexAt(sequence)] ?? -Infinity;
   }
 
-  /** Whether the log has an HSM login's own event, and from there to a sequence number no gap and no unknown key. */
+  /**
+   * Whether the log is complete from a login up to a sequence number. It must have the login itself and every event
+   * after it, and it must show the handle of every key that was created in that time.
+   */
   isUnbrokenSince(hsmLogin: number, sequence: number): boolean {
     const { gaps, hsmLogins } = this;
     if (hsmLogin === none || Number.isNaN(hsmLogins.event.at(hsmLogin))) return false;

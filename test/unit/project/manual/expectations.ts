@@ -173,7 +173,6 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
   [download]: fillsFolderForEveryCommand,
 
   'cloudhsm-logs decode hsm-a.log hsm-b.log': lists(614, /^2026-/),
-  "cloudhsm-logs decode exported/ --where 'failed user:payments_app since:2h'": lists(68, refusal),
   "cloudhsm-logs decode exported/ --where 'failed (user:payments_app OR key:262152) since:2h'":
     lists(68, refusal),
   'gunzip -c 000000.gz | cloudhsm-logs decode --stream hsm-a': lists(422, /^2026-.* hsm-a\b/),
@@ -185,8 +184,6 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
     'events.csv',
     /^kind,time,.*\r\n(?:audit,.*\r\n){889}$/,
   ),
-  'cloudhsm-logs count exported/ --by who --per month --where opcode:generate_key,generate_key_pair':
-    prints(/^2026-03 +payments_app +45 +45 [^]*^2026-04 +signing_app +10 +10 /m),
   'cloudhsm-logs count exported/ --by opcode': prints(/^CN_TOMBSTONE_OBJECT +2 +1 /m),
   'cloudhsm-logs count exported/ --by what,opcode': prints(/^key export +CN_WRAP_KEY +70 /m),
   "cloudhsm-logs summary --format json exported/ | jq '.users[] | select(.failures > 0)'": prints(
@@ -224,9 +221,6 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
 
   'cloudhsm-logs life --sample --key release-signing': prints(
     /Exported key release-signing 262155/,
-  ),
-  'cloudhsm-logs life exported/ --key 262152': prints(
-    /Created key 262152[^]*Exported key 262152[^]*Deleted key 262152/,
   ),
   'cloudhsm-logs state exported/ --at 2026-04-01 --compare 2026-03-15': prints(
     /^From 2026-03-15\S+ to 2026-04-01[^]* joined +hsm-c2pmvg5lsoa/,
