@@ -22,8 +22,10 @@ describe('a tail that cannot reach the host of Live Tail @slow', () => {
   let folder: TemporaryFolder;
   let endpoint: Endpoint;
   let proxy: Proxy;
+  let ended: AbortController;
 
   beforeEach(async () => {
+    ended = new AbortController();
     const certificate = await createCertificate([vpcHost, 'logs.us-east-1.amazonaws.com']);
     files = await makeAwsFiles();
     folder = await temporaryFolder('cloudhsm-live');
@@ -37,6 +39,7 @@ describe('a tail that cannot reach the host of Live Tail @slow', () => {
     });
   });
   afterEach(async () => {
+    ended.abort(); // after a timeout, the tail would go on, and look up AWS's real host
     dns.lookup = lookup;
     await Promise.all([proxy.stop(), endpoint.stop(), files.remove(), folder.remove()]);
   });
@@ -68,7 +71,7 @@ describe('a tail that cannot reach the host of Live Tail @slow', () => {
         ...systemClock,
         sleep: (ms, signal) => systemClock.sleep(ms > 2000 ? ms : 1, signal),
       },
-      signal: new AbortController().signal,
+      signal: ended.signal,
       onState: (state) => {
         if (state.reason === undefined) return;
         reason = state.reason;
