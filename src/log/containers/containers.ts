@@ -46,7 +46,10 @@ const containers: readonly Container[] = [
   rawText,
 ];
 
-/** The forms before CSV, except those that undo a tool's colours or quotes, which show only inside the cells. */
+/**
+ * The forms that are tried before CSV, and that text in a quoted cell must not choose. Coloured text and quoted lines
+ * are left out, because a tool's colours or quotes may show only inside the cells.
+ */
 const rivalsOfCsv = containers
   .slice(
     0,

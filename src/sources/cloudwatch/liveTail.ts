@@ -24,7 +24,7 @@ export function explainLiveTailRefusal(error: unknown): unknown {
   if (!(error instanceof HumanError)) return error;
   const cause = awsCauseOf(error);
   if (cause.signInCall !== undefined) return error;
-  // The name that was not found can also be that of a proxy, or of a custom endpoint.
+  // Only for Live Tail's own host. If a proxy or a custom endpoint was not found, the usual message applies.
   if (cause.hostname?.startsWith('stream-logs') === true) {
     const message = l10n.t(
       'The host for Live Tail, {0}, cannot be found from here ({1}). Check the DNS. In a VPC, Live Tail needs its own endpoint: stream-logs.',

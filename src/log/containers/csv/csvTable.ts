@@ -37,7 +37,8 @@ export function blankQuotedCells({ text, isJson }: ContainerHead): ContainerHead
     const record = parseCsvRecord(text, at, true, separator);
     if (record === undefined) break;
     const { cells, next } = record;
-    // The command above a JSON document can look like a header. JSON has no line break in a string.
+    // A command above a JSON document can look like a header, and the JSON's strings must stay. So a cell is blanked
+    // only if its row fits the header, or if it has a line break, which no JSON string has.
     const isRow = cells.length === header?.cells.length && !/^\s*[[{]/.test(text.slice(at, next));
     for (const cell of cells) {
       const isQuoted =
