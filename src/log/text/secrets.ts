@@ -1,6 +1,5 @@
 import { withoutColours } from './printable';
-
-const mask = '****';
+import { mask, maskQuotedStrings } from './quotedSecrets';
 
 /** What continues a command on the next line in sh, PowerShell and cmd. */
 const continuation = '[\\\\`^]';
@@ -22,7 +21,9 @@ const spacedPassword = String.raw`(?![\s/])[^"@]{1,256}`;
 export const secretClues = [
   ...['pass', 'pswd', 'pwd', 'pin', 'secret', 'cred', '_pw', '-pw', 'identified'],
   ...['toCharArray', 'SecureString', 'value:', 'migrate using', 'sqlplus', ' -k ', '-lp '],
-  ...['authorization', 'CallBackHandler', 'C_InitToken'],
+  ...['authorization', 'CallBackHandler', 'C_InitToken', 'PRIVATE KEY-'],
+  ...['sessionToken', 'session_token', 'session-token', 'security_token', 'security-token'],
+  ...['b3JpZ2lu', 'YXdz'],
   ...[
     'login',
     'createUser',
@@ -90,6 +91,14 @@ const setting = String.raw`${afterPrefix}\s{0,64}(?:- |export )?${wholeName}`;
 const firstWord = String.raw`(?!CKR_|\*{4})[^\s"'“‘\x60\\;]+`;
 /** A word that may continue it: no option, path, operator, other setting, code or known program. */
 const laterWord = String.raw` +(?![-/|&<>\\^\x60]|\.\/|[^\s;]*=|CKR_|Cfm\d|cloudhsm|(?:java|node|python3?|openssl|keytool|sudo)\b|pkcs11)`;
+
+/** In a list as Java prints it, which has no quotes. Prose may list options too, but has no open bracket. */
+const listedValue = String.raw`(?!--?[a-z-]+[,\]]|\\*["'])(?:(?=\S{1,256}[,\]])|(?<=\[[^\]]{0,512}))(?:.{1,256}?(?=, |\](?![^\s"\\,.:;)}\]])|"[,}])|\S+(?<!:)(?!\S))`;
+/** A character of Base64, which a URL or JSON may have escaped. */
+const base64 = String.raw`(?:[A-Za-z\d+/=]|%[23][BDFbdf]|\\\/|\\u00[23][BDbd])`;
+/** What a logger or syslog makes of the line breaks of PEM. */
+const pemBreak = String.raw`(?:[\s,|]|\\{1,8}[nr]|#01[25]){0,64}`;
+const pemHeaders = String.raw`Proc-Type: 4,ENCRYPTED${pemBreak}DEK-Info: [\w-]{1,32},`;
 
 /** Applied in this order. The first group of each is kept, and the rest of its match is masked. */
 export const secretPatterns = {
@@ -241,7 +250,7 @@ export const secretPatterns = {
     String.raw`(${quotedUser})${spacedPassword}(?=@[\w/][^\s"']*["'])`,
     'g',
   ),
-  // These extend a mask over spaces. They come last, because they can swallow another clue.
+  // These extend a mask over spaces. They come late, because they can swallow another clue.
   // HSM_PASSWORD=…\ …
   escapedSpaces: /()\*{4}(?:\\ (?:(?!\\ )\S)*)+/g,
   // set HSM_PASSWORD=… …: cmd takes everything up to the next command
@@ -249,34 +258,90 @@ export const secretPatterns = {
     String.raw`((?:${afterPrefix}|[>&(\]"]|\/c) ?set\s+${variable}=)\*{4}[^&"]*[^&"\s]`,
     'gi',
   ),
+  // So can these, whose masks need no extending.
+  // [jarsigner, -storepass, …, app.jar], [loginHSM, CO, admin, …]
+  unquotedList: new RegExp(
+    String.raw`((?:\[|, )(?:--?${wholeName}, (?<!-hpswd, )|-p, (?<!mkdir, -p, )(?![\d:]{1,11}[,\]])|${userCommand}, ${userType}, [^\s,]+, ))${listedValue}`,
+    'gi',
+  ),
+  // with password …, if the word has a digit or a symbol other than the punctuation around it
+  afterWithPassword: new RegExp(
+    String.raw`(\bwith (?:the )?(?:password|passphrase|pin) +)(?!CKR_|\*{4}|\\|[=-]+>?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$))\S)+`,
+    'gi',
+  ),
+  // AWS_SESSION_TOKEN=…, "SessionToken": "…", X-Amz-Security-Token: …
+  sessionToken: new RegExp(
+    String.raw`((?:session[_-]?|security[_-])token(?:[\s"'\\:=,>(\]]|\bvalue\b){1,32})(?=[a-z]{0,20}[\d+/%]|[a-z]{20})(?:${base64}|[_.-]){8,}`,
+    'gi',
+  ),
+  // Under any other name, by how the tokens of AWS STS begin
+  bareSessionToken: new RegExp(
+    String.raw`()\b[A-Z]\wo[A-Z](?:b3JpZ2lu|(?:ZXIv)?YXdz)${base64}+`,
+    'g',
+  ),
+  // -----BEGIN PRIVATE KEY----- … on one line
+  privateKey: new RegExp(
+    String.raw`(PRIVATE KEY-----(?<!END [A-Z ]{11,32}-----)${pemBreak})(?:${pemHeaders})?(?:${pemBreak}${base64}{16,})+(?:${pemBreak}${base64}{1,15}(?=${pemBreak}(?:-----|["']|$)))?`,
+    'g',
+  ),
 };
 const secrets = Object.values(secretPatterns);
 
 const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');
 
 /**
- * Masks passwords and PINs in text from a command, an environment, a configuration or a tool
- * transcript. Such text also loses its colours, which can stand between a command's words.
- * @param above the line before the text, or its `nextMaskContext`
+ * Masks passwords, PINs, private keys and session tokens in text from a command, an environment, a configuration or a
+ * tool transcript, and in the strings that it quotes. Such text also loses its colours, which can stand between a
+ * command's words.
+ * @param above the `nextMaskContext` of the line before the text
  */
 export function maskSecrets(text: string, above = ''): string {
   const plain = withoutColours(text);
-  const result = plain.includes('\n')
-    ? maskLines(plain, above)
-    : maskLine(maskAnnounced(above, plain));
+  const result = maskLines(plain, above, 0);
   return result === plain ? text : result;
 }
 
-function maskLines(text: string, first: string): string {
+/** @param depth how many quoted strings enclose the text */
+function maskLines(text: string, first: string, depth: number): string {
+  if (!text.includes('\n')) return maskWithStrings(text, first, depth);
   let above: string | undefined = first;
   return text
     .split('\n')
     .map((line) => {
-      const result = maskLine(maskAnnounced(above ?? '', line));
+      const result = maskWithStrings(line, above ?? '', depth);
       above = nextMaskContext(line, above);
       return result;
     })
     .join('\n');
+}
+
+/** A string that is nested deeper is masked whole, which keeps the time linear. */
+const maxQuoteDepth = 8;
+/** A string without escapes matters only to the patterns that need the start or end of a line. */
+const nameInText = new RegExp(String.raw`${name}[\s:=]`, 'i');
+
+/** The escapes that can hide a `clue` or a `library`. */
+const escapedClue = /\\(?:u00|[nrt](?:-l?p|hsm1|cavium))/i;
+
+function hasClue(text: string): boolean {
+  return clue.test(text) || library.test(text) || (text.includes('\\') && escapedClue.test(text));
+}
+
+function maskWithStrings(line: string, above: string, depth: number): string {
+  if (above === '' && !hasClue(line)) return line;
+  const masked = maskInContext(line, above);
+  if (!line.includes('\\') && !(line.includes('"') && nameInText.test(line))) return masked;
+  return maskQuotedStrings(line, masked, (text, hadEscapes) => {
+    // One space begins the text after a string.
+    const isSuspect = hadEscapes ? hasClue(text) : !/^ \S/.test(text) && nameInText.test(text);
+    if (!isSuspect) return text;
+    return depth < maxQuoteDepth ? maskLines(text, '', depth + 1) : mask;
+  });
+}
+
+function maskInContext(line: string, above: string): string {
+  if (!above.startsWith(inKey)) return maskLine(maskAnnounced(above, line));
+  return maskLine(maskAnnounced(above.slice(inKey.length + 1), line)).replace(keyLine, mask);
 }
 
 /** A PKCS #11 library, or the label of CloudHSM's token. */
@@ -349,28 +414,61 @@ function findAnnouncement(line: string): Announcement | undefined {
   return openLabel.test(tail) && !/<\/[^<]*$/.test(tail) ? 'label' : undefined;
 }
 
-/** Whether a line ends with an option or name whose secret value may be on the next line. */
+/** Begins the context of a line of a private key. One digit follows, the result of `countKeyLines`. */
+const inKey = '(private key)';
+/** The headers of an encrypted key, a blank line, or the lines of another thread. */
+const maxLinesInKeyGap = 4;
+const keyBoundary = /-----(BEGIN|END) [A-Z ]{0,20}PRIVATE KEY-----(?!.*?-----[BE])/;
+/** Base64 that ends a line or string: long and in both cases, or padded, or alone on its line. */
+const keyLine = new RegExp(
+  String.raw`(?<![^\s"'])(?:(?![\da-fx]+\b(?![+/\\]))(?![A-Za-z]+(?:Exception|Error)\b)(?=\S{1,64}[A-Z])${base64}{16,}|${base64}{2,14}=|(?<=${afterPrefix}\s{0,64})(?![A-Z]?[a-z]+\s*$)(?:${base64}{4})+)(?=\s*(?:$|-----)|\.{3}|\\[nr]|["'](?![:\w]))`,
+  'g',
+);
+
+/**
+ * Within how many lines a private key may go on.
+ * @param before the result for the line before
+ */
+function countKeyLines(line: string, before: number): number {
+  const boundary = keyBoundary.exec(line)?.[1];
+  // In a log that is newest first, a key begins with its end.
+  const isReversed = boundary === 'END' && before === 0 && !line.includes('-----BEGIN');
+  if (boundary === 'BEGIN' || isReversed) return maxLinesInKeyGap + 1;
+  if (before === 0 || /-----(?:BEGIN|END) /.test(line)) return 0;
+  return withoutColours(line).search(keyLine) < 0 ? before - 1 : maxLinesInKeyGap + 1;
+}
+
+/** Whether a line begins a private key, or ends with an option or name whose secret value may be on the next line. */
 export function announcesSecret(line: string): boolean {
-  return findAnnouncement(line) !== undefined;
+  return findAnnouncement(line) !== undefined || keyBoundary.test(line);
 }
 
 /**
- * The context that masking the next line needs, itself masked; undefined if no secret can follow.
+ * The context that masking the next line needs, which is not for display; undefined if no secret can follow.
  * @param above the result for the line before
  */
 export function nextMaskContext(line: string, above: string | undefined): string | undefined {
   if (above === undefined && !clue.test(`${withoutColours(line).trimEnd()} `)) return undefined;
+  const isInKey = above?.startsWith(inKey) === true;
+  const keyLines = countKeyLines(line, isInKey ? Number(above.charAt(inKey.length)) : 0);
+  const context = nextPasswordContext(line, isInKey ? above.slice(inKey.length + 1) : above);
+  return keyLines > 0 ? `${inKey}${keyLines}${context ?? ''}` : context;
+}
+
+function nextPasswordContext(line: string, above: string | undefined): string | undefined {
   const goingOn = above === undefined ? undefined : stillAnnounced(line, above);
-  if (goingOn !== undefined || !announcesSecret(line)) return goingOn ?? openedValue(line, above);
-  const result = maskSecrets(line, above);
+  if (goingOn !== undefined || findAnnouncement(line) === undefined)
+    return goingOn ?? openedValue(line, above);
+  const result = maskInContext(withoutColours(line), above ?? '');
   // A mask may have taken the backslash.
-  return announcesSecret(result) ? result : `${result} --password`;
+  return findAnnouncement(result) === undefined ? `${result} --password` : result;
 }
 
 /** The `nextMaskContext` after `password: …`, or after the `value: …` of such an entry. */
 function openedValue(line: string, above: string | undefined): string | undefined {
-  const found = clue.test(line) ? openValue.exec(withoutColours(line)) : null;
-  if (found === null || maskSecrets(line, above) === line) return undefined;
+  const plain = withoutColours(line);
+  const found = clue.test(line) ? openValue.exec(plain) : null;
+  if (found === null || maskInContext(plain, above ?? '') === plain) return undefined;
   const [, before = '', openQuote] = found;
   return ' '.repeat(found.index + before.length) + (openQuote === undefined ? inValue : inBlock);
 }

@@ -5,7 +5,7 @@ import { isTypedCommand } from './errorForms';
 
 /** What the lines above a record add to its meaning. */
 export interface PrecedingContext {
-  /** The line above, if it announces a secret. Its own secrets are masked. */
+  /** The `nextMaskContext` of the line above, if that announces a secret. */
   readonly above?: string | undefined;
   /** Whether the line above has the `error_code` of a failed answer. */
   readonly isFailed?: boolean;

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
+import { atOnce } from '../../../../src/log/collections/slices';
 import { secretPatterns, maskSecrets } from '../../../../src/log/text/secrets';
 
 type PatternName = keyof typeof secretPatterns;
@@ -50,6 +52,11 @@ const examples: Record<PatternName, string> = {
   quotedBeforeAtSign: '"bob:hunter22 hunter22@library"',
   escapedSpaces: 'HSM_PASSWORD=****\\ hunter22',
   restOfCmdSet: 'set HSM_PASSWORD=**** hunter22',
+  unquotedList: '[jarsigner, -storepass, hunter22 hunter22, app.jar]',
+  afterWithPassword: 'Login failed with password hunter22',
+  sessionToken: 'AWS_SESSION_TOKEN=hunter22/hunter22==',
+  bareSessionToken: '"Token": "IQoJb3JpZ2luhunter22"',
+  privateKey: '-----BEGIN PRIVATE KEY----- MIIEhunter22hunter22 hunter22 -----END PRIVATE KEY-----',
 };
 
 /** For the patterns that depend on the rest of the line, or on the line above. */
@@ -66,6 +73,108 @@ const examplesInContext = {
   'a hex dump': 'pPin[ulPinLen] 00007f / 8\n    00000000  68 75 6E 74 65 72 32 32  hunter22',
   'a value below its label': 'Password:\nhunter22',
 };
+
+const keyLine = 'MIIEowIBAAKCAQEAhunter227VJTUt9Us8cKjMzEfYyjiWA4R4/M2bS1+B4t7Nxx';
+const pem = (...lines: string[]): string[] => [
+  '-----BEGIN RSA PRIVATE KEY-----',
+  ...lines,
+  '-----END RSA PRIVATE KEY-----',
+];
+const keys = [
+  pem(keyLine, keyLine, 'hunter22'),
+  pem(keyLine, 'hunter==').toReversed(),
+  pem('Proc-Type: 4,ENCRYPTED', 'DEK-Info: AES-128-CBC,0123456789ABCDEF', '', keyLine),
+  pem(keyLine, 'another thread is done', keyLine),
+  ['secret: -----BEGIN PRIVATE KEY-----', keyLine],
+].map((lines) => lines.join('\n'));
+
+const unicode = (letter: string): string =>
+  `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`;
+const json = (detail: string): string => JSON.stringify({ detail });
+const gson = (text: string): string => json(text).replaceAll(/[<>&=']/g, unicode);
+const dotnet = (text: string): string =>
+  json(text)
+    .replaceAll(/\\./g, (pair) => (pair === '\\"' ? unicode('"') : pair))
+    .replaceAll(/[<>&+']/g, unicode);
+const quotings: Record<string, (text: string) => string> = {
+  JSON: json,
+  Gson: gson,
+  '.NET': dotnet,
+  'three loggers in turn': (text) => json(dotnet(gson(text))),
+  'a record that is cut off': (text) => `${dotnet(text).slice(0, -2)}\\u00`,
+  'a record after a stray quote': (text) => `5" disk: ${gson(text)}`,
+};
+
+const harmless = [
+  'Login with password failed.',
+  'Login with password authentication: CKR_PIN_INCORRECT',
+  'Login with password (attempt 2)',
+  'Login with password failed\nline2',
+  'Give --user, --password, or a file',
+  '[docker, run, -p, 8080:80, --password-stdin, --rm]',
+  'AWS_SESSION_TOKEN is not set, sessionToken: undefined',
+  'expected -----BEGIN PRIVATE KEY----- but got CKR_DATA_INVALID\nInvalidKeySpecException',
+  `-----BEGIN CERTIFICATE-----\n${keyLine}\n-----END CERTIFICATE-----`,
+  `key id ${keyLine}`,
+  String.raw`secrets\test1 is not in C:\new\users`,
+];
+
+describe('a quoted string', () => {
+  for (const [name, quote] of Object.entries(quotings)) {
+    it(`has its secrets masked in ${name}`, () => {
+      for (const text of [...Object.values({ ...examples, ...examplesInContext }), ...keys])
+        assert.doesNotMatch(maskSecrets(quote(`failed\n${text}`)), /hunter/);
+    });
+
+    it(`is unchanged without a secret in ${name}`, () => {
+      for (const text of [...harmless, ...harmless.map(quote)])
+        assert.equal(maskSecrets(text), text);
+    });
+  }
+
+  it('keeps its escapes around a mask', () => {
+    assert.equal(maskSecrets(gson('<a> PIN=hunter22 -v <b>')), gson('<a> PIN=**** -v <b>'));
+  });
+
+  it('is masked like a line of its own if it has no escapes', () => {
+    assert.equal(maskSecrets(json('password hunter22')), json('password ****'));
+  });
+
+  it('is masked whole if it is nested too deeply to read', () => {
+    assert.equal(maskSecrets(`"PIN\\${'u005c'.repeat(20)}u003dhunter22"`), '"****"');
+  });
+});
+
+describe('a private key or another secret without the name of a password', () => {
+  it('is masked up to the end of the key', () => {
+    assert.equal(
+      maskSecrets([...pem(keyLine), keyLine].join('\n')),
+      [...pem('****'), keyLine].join('\n'),
+    );
+  });
+
+  it('is masked among many lines that need no decoding', () => {
+    const { unquotedList, afterWithPassword, sessionToken, bareSessionToken, privateKey } =
+      examples;
+    const texts = [
+      ...keys,
+      unquotedList,
+      afterWithPassword,
+      sessionToken,
+      bareSessionToken,
+      privateKey,
+    ];
+    const lines = texts.flatMap((text) => `${'is up\n'.repeat(20)}${text}`.split('\n'));
+    for (const wrap of [
+      (line: string) => line,
+      (line: string) => `Mar 12 03:12:07 host app[812]: ${line}`,
+      (log: string) => JSON.stringify({ log }),
+    ]) {
+      const log = atOnce(indexClientLog(`${lines.map(wrap).join('\n')}\n`.repeat(40)));
+      for (const row of log.kinds.keys()) assert.doesNotMatch(log.text(row), /hunter/);
+    }
+  });
+});
 
 describe('the patterns for secrets', () => {
   for (const [name, example] of Object.entries(examples)) {
