@@ -93,7 +93,7 @@ const firstWord = String.raw`(?!CKR_|\*{4})[^\s"'“‘\x60\\;]+`;
 const laterWord = String.raw` +(?![-/|&<>\\^\x60]|\.\/|[^\s;]*=|CKR_|Cfm\d|cloudhsm|(?:java|node|python3?|openssl|keytool|sudo)\b|pkcs11)`;
 
 /** In a list as Java prints it, which has no quotes. Prose may list options too, but has no open bracket. */
-const listedValue = String.raw`(?!--?[a-z-]+[,\]]|\\*["'])(?:(?=\S{1,256}[,\]])|(?<=\[[^\]]{0,512}))(?:.{1,256}?(?=, |\](?![^\s"\\,.:;)}\]])|"[,}])|\S+(?<!:)(?!\S))`;
+const listedValue = String.raw`(?!--?[a-z-]+[,\]]|\\*["'])(?:(?=\S{1,256}[,\]])|(?<=\[[^\]]{0,512}))(?:.{1,256}?(?=, |\](?![^\s"\\,.:;)}\]])|"(?:,"|\}))|\S+(?<!:)(?!\S))`;
 /** A character of Base64, which a URL or JSON may have escaped. */
 const base64 = String.raw`(?:[A-Za-z\d+/=]|%[23][BDFbdf]|\\\/|\\u00[23][BDbd])`;
 /** What a logger or syslog makes of the line breaks of PEM. */

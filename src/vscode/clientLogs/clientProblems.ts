@@ -119,10 +119,10 @@ function secretRemark(
   const message =
     others.length === 0
       ? vscode.l10n.t(
-          'This line seems to hold a password or PIN. Remove it before you share the log.',
+          'This line seems to hold a password or another secret. Remove it before you share the log.',
         )
       : vscode.l10n.t(
-          '{0} lines seem to hold a password or PIN; the first is here. Remove them before you share the log.',
+          '{0} lines seem to hold a password or another secret; the first is here. Remove them before you share the log.',
           others.length + 1,
         );
   return [problemAt(rangeOf(document, first), message, vscode.DiagnosticSeverity.Warning)];

@@ -153,7 +153,7 @@ describe('a private key or another secret without the name of a password', () =>
     );
   });
 
-  it('is masked among many lines that need no decoding', () => {
+  it('is masked among many lines that need no decoding @slow', () => {
     const { unquotedList, afterWithPassword, sessionToken, bareSessionToken, privateKey } =
       examples;
     const texts = [
