@@ -81,7 +81,7 @@ export async function explainLog(
   const order = new LogOrder((piece) => text.add(piece));
   for await (const piece of pieces) order.add(piece, undefined);
   atOnce(order.end());
-  return { ...text.explanations(iso), orderDoubt: order.doubt };
+  return { ...text.explanations(iso), orderDoubt: order.findDoubt(text.failures.all) };
 }
 
 /** The maximum number of descriptions kept for lines that are not failures. */
@@ -89,7 +89,7 @@ const maxOthers = 1000;
 const maxPhraseLength = 256;
 
 class ExplainedText {
-  private readonly failures = new ClientFailures();
+  readonly failures = new ClientFailures();
   /** All errors. They are shown if none names the HSM, since the user asked about this text. */
   private readonly errors = new ClientFailures(true);
   /** By title: the opcodes and responses of audit events, and what other harmless lines mean. */

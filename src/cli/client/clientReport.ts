@@ -84,9 +84,9 @@ export class ClientReport {
 
   /** Call after the last batch. */
   end(problems: Pick<InputProblems, 'reportOrder'>): void {
-    for (const [file, { order }] of this.files) {
+    for (const [file, { order, failures }] of this.files) {
       atOnce(order.end());
-      problems.reportOrder(file, order.doubt);
+      problems.reportOrder(file, order.findDoubt(failures.all));
     }
   }
 
@@ -166,13 +166,13 @@ export class ClientReport {
   private buildFailureTable(isLocal: boolean): RecordTable {
     const rows = Array.from(this.files, ([file, { failures }]) =>
       failures.all.map((failure) => {
-        const { first, last, count } = failure;
+        const { first, earliest, last, count } = failure;
         const usecs = (ms: number | undefined) => (ms === undefined ? null : msToUsecs(ms));
         const fact = failureFact(failure);
         return {
           what: formatFailureTitle(failure, (ms) => formatMoment(msToUsecs(ms), isLocal)),
           count,
-          first: usecs(first.line.timeMs),
+          first: usecs(earliest.timeMs),
           last: usecs(last.timeMs),
           hsm: first.line.hsm ?? null,
           key: first.line.key ?? null,

@@ -29,6 +29,9 @@ import { isSameSource } from './lines/lineSource';
 export interface ClientFailure {
   /** The most specific line of its first occurrence. */
   readonly first: NumberedLine;
+  /** The earliest time, which is not that of `first` if the log is out of order. */
+  readonly earliest: Pick<ClientLine, 'timeMs' | 'printedTime'>;
+  /** The occurrence with the latest time. */
   readonly last: Pick<NumberedLine, 'at'> & Pick<ClientLine, 'timeMs'>;
   readonly count: number;
   /** The call that failed as a result, if a later line reports it. */
@@ -37,7 +40,7 @@ export interface ClientFailure {
    * Its other lines: what a tool prints around it, the log message above an exception, the frame that names the HSM.
    */
   readonly related: readonly NumberedLine[];
-  /** After repeated connection attempts, the line that reports success. */
+  /** After repeated connection attempts, the latest line that reports their success. */
   readonly connected?: NumberedLine | undefined;
 }
 
@@ -53,11 +56,14 @@ const maxRetryPauseMs = 600_000;
 
 interface CountedFailure {
   first: NumberedLine;
+  earliest: ClientFailure['earliest'];
   readonly related: (NumberedLine & { readonly key: string })[];
   readonly last: { at: number; index: number; timeMs: number };
   count: number;
   result?: NumberedLine | undefined;
   connected?: NumberedLine | undefined;
+  /** Kept when a further attempt clears `connected`. */
+  latestConnection?: NumberedLine;
 }
 
 /** Attempts of one process to connect to one HSM. */
@@ -317,14 +323,18 @@ export class ClientFailures {
       known.count++;
       // Reports of different sources may close out of order.
       if (seen.index < known.first.index) known.first = decodeLazyLine(seen);
-      if (seen.index < known.last.index) return known;
+      if (seen.timeMs < (known.earliest.timeMs ?? Infinity))
+        known.earliest = decodeLazyLine(seen).line;
+      const laterMs = (seen.timeMs || 0) - (known.last.timeMs || 0);
+      if ((laterMs || seen.index - known.last.index) < 0) return known;
       known.last.at = seen.at;
       known.last.index = seen.index;
       known.last.timeMs = seen.timeMs;
       return known;
     }
     const last = { at: seen.at, index: seen.index, timeMs: seen.timeMs };
-    const created = { first: decodeLazyLine(seen), last, related: [], count: 1 };
+    const first = decodeLazyLine(seen);
+    const created = { first, earliest: first.line, last, related: [], count: 1 };
     this.found.set(key, created);
     return created;
   }
@@ -352,9 +362,16 @@ export class ClientFailures {
   }
 
   private addConnection(hsm: string | undefined, seen: LazyLine): void {
-    if (!this.attempts.delete(this.attemptKey(seen.thread, hsm))) return;
+    const attempt = this.attemptKey(seen.thread, hsm);
+    const wasRetried = this.attempts.get(attempt)?.uncounted === undefined;
+    if (!this.attempts.delete(attempt)) return;
     const failure = this.found.get(`connecting ${hsm}`);
-    if (failure !== undefined) failure.connected ??= decodeLazyLine(seen);
+    if (failure === undefined) return;
+    const knownMs = failure.latestConnection?.line.timeMs ?? NaN;
+    // An ordinary start, long after the attempts have succeeded, is not their end.
+    if (!wasRetried && failure.connected !== undefined && !(knownMs < failure.last.timeMs)) return;
+    if (!(seen.timeMs < knownMs)) failure.latestConnection = decodeLazyLine(seen);
+    failure.connected = failure.latestConnection;
   }
 }
 

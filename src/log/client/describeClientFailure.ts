@@ -4,7 +4,6 @@ import { printable } from '../text/printable';
 import { formatInteger } from '../text/quantities';
 import { dayMs } from '../time/units';
 import type { ClientFailure } from './clientFailures';
-import type { NumberedLine } from './errorReport';
 import { isBareAnswer } from './lineRoles';
 import { answerText } from './lines/cliAnswers';
 import type { ClientLine } from './lines/clientLine';
@@ -32,7 +31,7 @@ export function formatFailureTitle(failure: ClientFailure, iso?: IsoFormatter): 
   const { first, connected, result } = failure;
   if (isConnecting(first.line)) {
     const hsm = printable(first.line.hsm ?? '');
-    const since = formatTime(first, failure, iso);
+    const since = formatTime(failure.earliest, failure, iso);
     const count = formatInteger(failure.count);
     return connected === undefined
       ? l10n.t('{0}: connecting since {1}, {2} attempts', hsm, since, count)
@@ -41,7 +40,7 @@ export function formatFailureTitle(failure: ClientFailure, iso?: IsoFormatter): 
           hsm,
           since,
           count,
-          formatTime(connected, failure, iso),
+          formatTime(connected.line, failure, iso),
         );
   }
   const message = extractFailureText(first.line);
@@ -133,11 +132,11 @@ export function otherErrorsSentence(count: number): string {
 
 /** `3 times since 08:35`; undefined for a single occurrence or if the title has the count. */
 export function formatFailureCount(failure: ClientFailure, iso?: IsoFormatter): string | undefined {
-  const { count, first } = failure;
+  const { count, earliest } = failure;
   if (isConnecting(failure.first.line) || count === 1) return undefined;
-  return first.line.printedTime === undefined
+  return earliest.printedTime === undefined
     ? l10n.t('{0} times', formatInteger(count))
-    : l10n.t('{0} times since {1}', formatInteger(count), formatTime(first, failure, iso));
+    : l10n.t('{0} times since {1}', formatInteger(count), formatTime(earliest, failure, iso));
 }
 
 /** A failure, with what it means, what usually causes it and what to do. */
@@ -164,13 +163,13 @@ export function describeClientFailure(failure: ClientFailure, iso?: IsoFormatter
 
 /** The time of day, with the date if the failure spans several days. */
 function formatTime(
-  { line }: NumberedLine,
-  { first, last, connected }: ClientFailure,
+  line: ClientFailure['earliest'],
+  { earliest, last, connected }: ClientFailure,
   iso?: IsoFormatter,
 ): string {
-  const format = ({ timeMs, printedTime = '' }: NumberedLine['line']): string =>
+  const format = ({ timeMs, printedTime = '' }: typeof line): string =>
     iso === undefined || timeMs === undefined ? printedTime : iso(timeMs);
-  const midnight = Date.parse(format(first.line).replace(/T[\d:.]+/, 'T00:00'));
+  const midnight = Date.parse(format(earliest).replace(/T[\d:.]+/, 'T00:00'));
   const isOneDay = [last, connected?.line ?? last].every(
     ({ timeMs = NaN }) => timeMs >= midnight && timeMs < midnight + dayMs,
   );

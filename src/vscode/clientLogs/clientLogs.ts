@@ -10,7 +10,7 @@ import { rangeBetween } from '../platform/openTexts';
 /** The result of analysing a client log. */
 export interface ClientLogAnalysis {
   readonly failures: readonly ClientFailure[];
-  /** The lines that hold a password or PIN. */
+  /** The lines that hold a password or another secret. */
   readonly secrets: readonly number[];
   /** See `ClientLog`. */
   readonly isReversed: boolean;
@@ -74,5 +74,10 @@ function* readingSteps(
   order.add(reader.end(), undefined);
   yield* order.end();
   if (document.version !== version || document.isClosed) return undefined;
-  return { failures: failures.all, secrets, isReversed: order.isReversed, orderDoubt: order.doubt };
+  return {
+    failures: failures.all,
+    secrets,
+    isReversed: order.isReversed,
+    orderDoubt: order.findDoubt(failures.all),
+  };
 }

@@ -60,7 +60,7 @@ export function groupClientFailures(
   return Array.from(groups, ([title, { line, failures, kinds, repeatedUntil }]) => {
     // Limit the group to the time of the retries: other attempts to connect are normal start-ups.
     const retries = isConnecting(line) ? failures : [];
-    const firsts = retries.map(({ first }) => first.line.timeMs ?? -Infinity);
+    const firsts = retries.map(({ earliest }) => earliest.timeMs ?? -Infinity);
     const lasts = retries.map(({ last }) => last.timeMs ?? Infinity);
     return {
       ...{
@@ -78,8 +78,11 @@ export function groupClientFailures(
 }
 
 /** @param end the time of its log's last line, Unix ms */
-function isStillRepeating(end: number, { first, last, count, connected }: ClientFailure): boolean {
-  const [from = NaN, to = NaN] = [first.line.timeMs, last.timeMs];
+function isStillRepeating(
+  end: number,
+  { earliest, last, count, connected }: ClientFailure,
+): boolean {
+  const [from = NaN, to = NaN] = [earliest.timeMs, last.timeMs];
   const allowed = Math.max(minPauseMs, (pausesMissed * (to - from)) / (count - 1));
   return connected === undefined && count > 1 && end - to <= allowed;
 }

@@ -112,7 +112,7 @@ export class ClientIndex {
       samples,
       mixedValues,
       isReversed: this.order.isReversed,
-      orderDoubt: this.order.doubt,
+      orderDoubt: this.order.findDoubt(this.failures.all),
       failures: this.failures.all,
       toLead: this.toLead.slice(0, length),
       mentions: this.mentions,

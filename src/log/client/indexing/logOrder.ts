@@ -1,17 +1,29 @@
 import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../collections/slices';
 import { formatBytes } from '../../text/quantities';
-import { dayMs, minuteMs } from '../../time/units';
+import { maxJitterMs, TimeTrend } from '../../time/timeTrend';
+import { dayMs, halfYearMs, minuteMs } from '../../time/units';
+import type { ClientFailure } from '../clientFailures';
+import { readLineStamp } from '../lines/lineTimes';
 import type { ClientPiece } from './clientPiece';
 import { RowLink } from './recordRows';
 import { reverseRecords } from './reversedRecords';
+import { decodeLineBytes } from './rowTexts';
 
 /** A log that is newest first is kept until its end. */
 const maxReversedBytes = 100e6;
 /** Less is kept while no time has fallen, so that a log without times needs little memory. */
 const maxUndecidedBytes = 4e6;
-/** How far out of order threads may print their times. */
-const maxJitterMs = 1000;
+/** What the journal and syslog put before a line: a time, which is captured if it has no year, a host and a program. */
+const journalPrefix =
+  /^(?:(\S{3,6} +\d\d? [\d:.]{8,15}) \S+ \S+|(?:\w{3} \S+ \S+ \S+|\d\S+) \S+ \S+\]):\s/;
+/** The journal indents the further lines of a message by the width of its prefix. */
+const journalIndent = ' '.repeat(20);
+/** Between dates without a year, a longer step could as well be one in the other direction. */
+const maxJournalStepMs = 90 * dayMs;
+/** A log without a line of the journal among that many falling times is no journal. */
+const maxFallsBeforeJournal = 1000;
+const zeroFraction = /:\d\d[.,]000|\d{10}\.?000/;
 
 /** Why the failures of a log may be wrong. */
 export interface OrderDoubt {
@@ -19,31 +31,6 @@ export interface OrderDoubt {
   readonly sentence: string;
   /** Whether the position of a record says nothing, so that the file counts as not read. */
   readonly isRefusal: boolean;
-}
-
-/** Counts in which direction times move. */
-class Trend {
-  falls = 0;
-  rises = 0;
-  deepestFallMs = 0;
-  last = NaN;
-
-  get isFalling(): boolean {
-    return this.falls > 0 && this.rises === 0;
-  }
-
-  get isRising(): boolean {
-    return this.rises > 0 && this.falls === 0;
-  }
-
-  /** @param mayJitter whether a small step says nothing */
-  add(time: number, mayJitter: boolean): void {
-    if (mayJitter && Math.abs(time - this.last) < maxJitterMs) return;
-    if (time > this.last) this.rises++;
-    else if (time < this.last) this.falls++;
-    if (this.last - time > this.deepestFallMs) this.deepestFallMs = this.last - time;
-    this.last = time;
-  }
 }
 
 /**
@@ -58,9 +45,13 @@ export class LogOrder<Extra = undefined> {
   private bytes = 0;
   /** The bytes that may be kept. */
   private limit = maxUndecidedBytes;
-  private readonly printed = new Trend();
+  private readonly printed = new TimeTrend();
   /** A console sorts by the time beside a line. Threads may print theirs slightly out of that order. */
-  private readonly wrapped = new Trend();
+  private readonly wrapped = new TimeTrend();
+  /** The journal's times may lack a year and a zone, so they are compared only with each other. */
+  private readonly journal = new TimeTrend();
+  /** Like `printed`, without the times that rows may have from the journal or a wrapper. */
+  private readonly own = new TimeTrend();
   private isSearchResult = false;
   /** That of the last printed time that was counted. */
   private thread = NaN;
@@ -102,10 +93,19 @@ export class LogOrder<Extra = undefined> {
   }
 
   /** After `end`. */
-  get doubt(): OrderDoubt | undefined {
+  findDoubt(failures: readonly ClientFailure[]): OrderDoubt | undefined {
+    const isEarly = failures.some(
+      ({ connected, earliest }) => (connected?.line.timeMs ?? NaN) < (earliest.timeMs ?? NaN),
+    );
+    const early = isEarly ? { sentence: earlyConnectionMessage(), isRefusal: false } : undefined;
+    return this.directionDoubt ?? early;
+  }
+
+  private get directionDoubt(): OrderDoubt | undefined {
     const { falls, rises, deepestFallMs } = this.printed;
     if (this.isReversed || this.isSavedInOrder) return undefined;
     if (this.isFalling) return { sentence: tooLargeMessage(this.limit), isRefusal: false };
+    if (this.journal.isRising && !this.hasRisen) return undefined;
     if (this.isSearchResult && this.wrapped.isRising && !this.hasReversedTie) return undefined;
     // Each stream of a result may be in order, with a step back to the next.
     if (this.isSearchResult && 2 * falls > rises)
@@ -116,10 +116,17 @@ export class LogOrder<Extra = undefined> {
   }
 
   get hasRisen(): boolean {
-    return this.printed.rises > 0 && this.wrapped.rises > 0;
+    const isJournalOpen = !Number.isNaN(this.journal.last) && this.journal.rises === 0;
+    return this.printed.rises > 0 && this.wrapped.rises > 0 && !isJournalOpen;
   }
 
   private get isFalling(): boolean {
+    const { journal, own } = this;
+    const onlyRises = own.isRising && (this.printed.isRising || !Number.isNaN(journal.last));
+    if (this.hasRisen || (onlyRises && own.spanMs > maxJitterMs)) return false;
+    if (journal.isFalling && own.rises <= own.falls) return true;
+    // The journal's local time steps back when summer time ends.
+    if (journal.isRising) return own.isFalling && own.spanMs < -maxJitterMs;
     return this.wrapped.isFalling || (this.printed.isFalling && !this.isSavedInOrder);
   }
 
@@ -135,13 +142,23 @@ export class LogOrder<Extra = undefined> {
     const { times, threads } = piece.columns;
     const { isSearchResult, hasTimedRecords } = piece.form;
     const { links } = piece.rows;
+    // To save time, the text of a line is read only while the direction is open.
+    let isOpen = this.held !== undefined;
     let isTimed = false;
     for (let row = 0; row < times.length; row++) {
-      // A record has the time of its first line that has one.
       const link = links[row] ?? 0;
       const time = times[row] ?? NaN;
+      const isJournal = !Number.isNaN(this.journal.last);
+      isOpen &&= !this.hasRisen && (isJournal || printed.falls < maxFallsBeforeJournal);
+      const line = isOpen && (isJournal || !Number.isNaN(time)) ? readLineStart(piece, row) : '';
+      if (isJournal && line.startsWith(journalIndent)) {
+        piece.addLink(row, RowLink.sameRecord);
+        continue;
+      }
+      // A record has the time of its first line that has one.
       isTimed &&= (link & RowLink.sameRecord) !== 0;
       if (isTimed || (link & RowLink.inheritsTime) !== 0 || Number.isNaN(time)) continue;
+      if (isOpen && line.startsWith('-- ')) continue;
       isTimed = true;
       // A time of day that falls far, or past midnight, was put on the next day.
       if ((link & RowLink.inheritsDate) !== 0 && time - printed.last > dayMs / 2) continue;
@@ -150,19 +167,56 @@ export class LogOrder<Extra = undefined> {
       const hasFallen = time < printed.last;
       // In a file, one thread may overtake another. A search engine has sorted by times of its own.
       const isOvertaken = isOtherThread && hasFallen && !hasTimedRecords;
-      printed.add(time, isOvertaken || (isOtherThread && isSearchResult));
+      const isExact = isOpen && zeroFraction.test(line);
+      const isRecord = piece.sample(row).kind === 'record';
+      printed.add(time, isOvertaken || (isOtherThread && isSearchResult), isExact || isRecord);
       if (printed.last === time) this.thread = thread;
-      if (this.hasRisen && !isSearchResult) continue;
+      if (!isOpen && printed.rises > 0 && wrapped.rises > 0 && !isSearchResult) continue;
       const wrapperMs = piece.wrapperTimeMs(row);
       this.hasReversedTie ||= hasFallen && !isOtherThread && wrapperMs === wrapped.last;
-      wrapped.add(wrapperMs, isOvertaken);
+      wrapped.add(wrapperMs, isOvertaken, isExact);
+      const [prefix, yearless] = journalPrefix.exec(line) ?? [];
+      if (yearless !== undefined) this.addJournalTime(readDateMs(yearless, piece), isOvertaken);
+      else if (prefix !== undefined) this.journal.add(wrapperMs, isOvertaken, true);
+      else if (hasTimedRecords && !isRecord) continue;
+      const isOwn = isRecord || prefix === undefined;
+      const ownMs = isOwn ? time : readDateMs(line.slice(prefix.length), piece);
+      this.own.add(ownMs, isOtherThread || !isRecord, isExact || isRecord);
     }
+  }
+
+  /** Moves a time to the year that is nearest to the last one, so that January follows December. */
+  private addJournalTime(timeMs: number, mayJitter: boolean): void {
+    const { journal } = this;
+    const date = new Date(timeMs);
+    const years = Math.round((journal.last - timeMs) / (2 * halfYearMs)) || 0;
+    const nearestMs = date.setUTCFullYear(date.getUTCFullYear() + years);
+    if (Math.abs(nearestMs - journal.last) > maxJournalStepMs) journal.last = nearestMs;
+    else journal.add(nearestMs, mayJitter, true);
   }
 
   private release(): void {
     for (const { piece, extra } of this.held ?? []) this.take(piece, extra);
     this.held = undefined;
   }
+}
+
+/** Only the start, because one line may hold a whole document. */
+function readLineStart({ bytes, columns }: ClientPiece, row: number): string {
+  const start = columns.starts[row] ?? 0;
+  return decodeLineBytes(bytes.read(start, start + Math.min(columns.lengths[row] ?? 0, 256)));
+}
+
+/** Unix ms; NaN if the text has no date. */
+function readDateMs(text: string, { form }: ClientPiece): number {
+  const timeMs = readLineStamp(text, form.clock)?.timeMs ?? NaN;
+  return timeMs >= dayMs ? timeMs : NaN;
+}
+
+function earlyConnectionMessage(): string {
+  return l10n.t(
+    'the order of this log is in doubt: an HSM is shown as connected, but that connection is older than every attempt. The HSM may still be unreachable. Check the latest lines of each client.',
+  );
 }
 
 function tooLargeMessage(maxBytes: number): string {
