@@ -193,7 +193,7 @@ describe('a client log that is newest first', () => {
   it('is read from the top, with a note, if one time rises', async () => {
     const mixed = recordShapes.text([...unreachable.toReversed(), unreachable[2]!]);
     const { stdout, stderr, code } = await run(['summary'], mixed);
-    assert.match(stdout, /since 09:40/);
+    assert.match(stdout, /since 09:30/);
     assert.match(stderr, /^cloudhsm-logs: app\.log: most of this log is newest first, but not all/);
     assert.equal(code, 0);
   });
