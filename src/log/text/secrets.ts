@@ -460,8 +460,9 @@ function nextPasswordContext(line: string, above: string | undefined): string | 
   if (goingOn !== undefined || findAnnouncement(line) === undefined)
     return goingOn ?? openedValue(line, above);
   const result = maskInContext(withoutColours(line), above ?? '');
-  // A mask may have taken the backslash.
-  return findAnnouncement(result) === undefined ? `${result} --password` : result;
+  if (findAnnouncement(result) !== undefined) return result;
+  // A mask has taken the name of the block, or the backslash.
+  return findAnnouncement(line) === 'block' ? line : `${result} --password`;
 }
 
 /** The `nextMaskContext` after `password: …`, or after the `value: …` of such an entry. */

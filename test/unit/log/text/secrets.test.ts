@@ -68,6 +68,7 @@ const examplesInContext = {
   'the value of an entry': '- name: HSM_PASSWORD\n  type: text\n  value: hunter22',
   'a YAML block': 'password: |\n  hunter22\n  hunter22',
   'a YAML block in an entry': '- name: HSM_PASSWORD\n  value: |\n    hunter22',
+  'a YAML block whose name is masked': 'with password a1,pin: |\n  two words hunter22',
   'a folded YAML value': 'password: first\n  hunter22',
   'the arguments of an open call': 'login(\n  "hunter22")',
   'a hex dump': 'pPin[ulPinLen] 00007f / 8\n    00000000  68 75 6E 74 65 72 32 32  hunter22',
