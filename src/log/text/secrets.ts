@@ -320,6 +320,13 @@ const maxQuoteDepth = 8;
 /** A string without escapes matters only to the patterns that need the start or end of a line. */
 const nameInText = new RegExp(String.raw`${name}[\s:=]`, 'i');
 
+/** A quoted error can begin like a setting: `credentials: login failed: …`, `SecretKey 0x1c not found`. */
+const errorAfterName =
+  /^[\w.-]+(?:: \S+ .*\bCKR_|(?<!password|passphrase|pwd|pin): .*\b(?:fail(?:ed|ure)|error|cannot|unable|incorrect|invalid|not)\b| 0x[\da-f]{1,16} )/i;
+const secretsInErrors = secrets.filter(
+  (one) => one !== secretPatterns.configurationLine && one !== secretPatterns.settingWithoutEquals,
+);
+
 /** The escapes that can hide a `clue` or a `library`. */
 const escapedClue = /\\(?:u00|[nrt](?:-l?p|hsm1|cavium))/i;
 
@@ -329,19 +336,21 @@ function hasClue(text: string): boolean {
 
 function maskWithStrings(line: string, above: string, depth: number): string {
   if (above === '' && !hasClue(line)) return line;
-  const masked = maskInContext(line, above);
+  const isError = depth > 0 && errorAfterName.test(line);
+  const masked = maskInContext(line, above, isError ? secretsInErrors : secrets);
   if (!line.includes('\\') && !(line.includes('"') && nameInText.test(line))) return masked;
   return maskQuotedStrings(line, masked, (text, hadEscapes) => {
-    // One space begins the text after a string.
+    // Text that begins with one space is taken to lie between two strings, so it is not the start of a line.
     const isSuspect = hadEscapes ? hasClue(text) : !/^ \S/.test(text) && nameInText.test(text);
     if (!isSuspect) return text;
     return depth < maxQuoteDepth ? maskLines(text, '', depth + 1) : mask;
   });
 }
 
-function maskInContext(line: string, above: string): string {
-  if (!above.startsWith(inKey)) return maskLine(maskAnnounced(above, line));
-  return maskLine(maskAnnounced(above.slice(inKey.length + 1), line)).replace(keyLine, mask);
+function maskInContext(line: string, above: string, patterns = secrets): string {
+  if (!above.startsWith(inKey)) return maskLine(maskAnnounced(above, line), patterns);
+  const announced = maskAnnounced(above.slice(inKey.length + 1), line);
+  return maskLine(announced, patterns).replace(keyLine, mask);
 }
 
 /** A PKCS #11 library, or the label of CloudHSM's token. */
@@ -361,11 +370,11 @@ function maskPin(found: string, user: string): string {
   return found.includes(':', user.length) && colonName.test(found) ? found : user + mask;
 }
 
-function maskLine(text: string): string {
+function maskLine(text: string, patterns = secrets): string {
   const line = library.test(text) ? text.replace(pinShape, maskPin) : text;
   if (!clue.test(line)) return line;
   let result = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${mask}`) : line;
-  for (const pattern of secrets) result = result.replace(pattern, `$1${mask}`);
+  for (const pattern of patterns) result = result.replace(pattern, `$1${mask}`);
   return result;
 }
 

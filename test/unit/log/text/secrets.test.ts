@@ -141,6 +141,16 @@ describe('a quoted string', () => {
     assert.equal(maskSecrets(json('password hunter22')), json('password ****'));
   });
 
+  it('keeps an error that begins like a setting, but not the words of a password', () => {
+    for (const [text, expected = text] of [
+      ['pin: hunter22 gave CKR_PIN_INCORRECT', 'pin: **** gave CKR_PIN_INCORRECT'],
+      ['credentials: hunter22 is incorrect', 'credentials: **** is incorrect'],
+      ['SecretKey 0x00000000001c0a12 not found'],
+      ['password: this is not hunter22', 'password: ****'],
+    ])
+      assert.equal(maskSecrets(`level=error err="${text}"`), `level=error err="${expected}"`);
+  });
+
   it('is masked whole if it is nested too deeply to read', () => {
     assert.equal(maskSecrets(`"PIN\\${'u005c'.repeat(20)}u003dhunter22"`), '"****"');
   });
