@@ -258,7 +258,7 @@ export const secretPatterns = {
     String.raw`((?:${afterPrefix}|[>&(\]"]|\/c) ?set\s+${variable}=)\*{4}[^&"]*[^&"\s]`,
     'gi',
   ),
-  // So can these, whose masks need no extending.
+  // The rest come last for the same reason.
   // [jarsigner, -storepass, …, app.jar], [loginHSM, CO, admin, …]
   unquotedList: new RegExp(
     String.raw`((?:\[|, )(?:--?${wholeName}, (?<!-hpswd, )|-p, (?<!mkdir, -p, )(?![\d:]{1,11}[,\]])|${userCommand}, ${userType}, [^\s,]+, ))${listedValue}`,
@@ -266,7 +266,7 @@ export const secretPatterns = {
   ),
   // with password …, if the word has a digit or a symbol other than the punctuation around it
   afterWithPassword: new RegExp(
-    String.raw`(\bwith (?:the )?(?:password|passphrase|pin) +)(?!CKR_|\*{4}|\\|[=-]+>?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$))\S)+`,
+    String.raw`(\bwith (?:the )?(?:password|passphrase|pin)[ \t]+)(?!(?:[a-z]{0,64}[:,=([])?CK[RU]_|failed!?(?![^\s"\\])|\*{4}|\\|[=|–—-]+>?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`,
     'gi',
   ),
   // AWS_SESSION_TOKEN=…, "SessionToken": "…", X-Amz-Security-Token: …

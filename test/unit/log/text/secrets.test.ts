@@ -110,6 +110,9 @@ const harmless = [
   'Login with password failed.',
   'Login with password authentication: CKR_PIN_INCORRECT',
   'Login with password (attempt 2)',
+  'Login with password failed!',
+  'Login with password failed:CKR_PIN_INCORRECT',
+  'Login failed with password (CKR_PIN_INCORRECT)',
   'Login with password failed\nline2',
   'Give --user, --password, or a file',
   '[docker, run, -p, 8080:80, --password-stdin, --rm]',
@@ -157,6 +160,13 @@ describe('a quoted string', () => {
 });
 
 describe('a private key or another secret without the name of a password', () => {
+  it('is masked up to a return code', () => {
+    assert.equal(
+      maskSecrets('with password\thunter22(CKR_PIN_INCORRECT)'),
+      'with password\t****(CKR_PIN_INCORRECT)',
+    );
+  });
+
   it('is masked up to the end of the key', () => {
     assert.equal(
       maskSecrets([...pem(keyLine), keyLine].join('\n')),
