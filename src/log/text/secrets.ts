@@ -96,8 +96,10 @@ const laterWord = String.raw` +(?![-/|&<>\\^\x60]|\.\/|[^\s;]*=|CKR_|Cfm\d|cloud
 const listedValue = String.raw`(?!--?[a-z-]+[,\]]|\\*["'])(?:(?=\S{1,256}[,\]])|(?<=\[[^\]]{0,512}))(?:.{1,256}?(?=, |\](?![^\s"\\,.:;)}\]])|"(?:,"|\}))|\S+(?<!:)(?!\S))`;
 /** A character of Base64, which a URL or JSON may have escaped. */
 const base64 = String.raw`(?:[A-Za-z\d+/=]|%[23][BDFbdf]|\\\/|\\u00[23][BDbd])`;
+/** Rules out what only looks like Base64: a handle, a path, or a name such as `UserLoginFailure`. */
+const noIdentifier = String.raw`(?!(?:0x[\dA-Fa-f]{1,64}|[a-z]{0,16}(?:[A-Z/][a-z]{2,16}\d{0,4}){2,8}[A-Z]{0,3})(?!${base64}))`;
 /** What a logger or syslog makes of the line breaks of PEM. */
-const pemBreak = String.raw`(?:[\s,|]|\\{1,8}[nr]|#01[25]){0,64}`;
+const pemBreak = String.raw`(?:[\s,|]|\\{1,8}[nr]|#01[25]|&#(?:1[03]|x[ADad]);|<br ?\/?>){0,64}`;
 const pemHeaders = String.raw`Proc-Type: 4,ENCRYPTED${pemBreak}DEK-Info: [\w-]{1,32},`;
 
 /** Applied in this order. The first group of each is kept, and the rest of its match is masked. */
@@ -271,7 +273,7 @@ export const secretPatterns = {
   ),
   // AWS_SESSION_TOKEN=…, "SessionToken": "…", X-Amz-Security-Token: …
   sessionToken: new RegExp(
-    String.raw`((?:session[_-]?|security[_-])token(?:[\s"'\\:=,>(\]]|\bvalue\b){1,32})(?=[a-z]{0,20}[\d+/%]|[a-z]{20})(?:${base64}|[_.-]){8,}`,
+    String.raw`((?:session[_-]?|security[_-])token(?:[\s"'\\:=,>(\]]|\bvalue\b){1,32})(?!\w{1,64}(?:\.java|Exception|TokenId)\b|\d{4}-\d\d-\d\d)(?=[a-z]{0,20}[\d+/%]|[a-z]{20})(?:${base64}|[_.-]){8,}`,
     'gi',
   ),
   // Under any other name, by how the tokens of AWS STS begin
@@ -281,7 +283,7 @@ export const secretPatterns = {
   ),
   // -----BEGIN PRIVATE KEY----- … on one line
   privateKey: new RegExp(
-    String.raw`(PRIVATE KEY-----(?<!END [A-Z ]{11,32}-----)${pemBreak})(?:${pemHeaders})?(?:${pemBreak}${base64}{16,})+(?:${pemBreak}${base64}{1,15}(?=${pemBreak}(?:-----|["']|$)))?`,
+    String.raw`(PRIVATE KEY-----(?<!END [A-Z ]{11,32}-----)${pemBreak})(?:${pemHeaders})?(?=${base64})${noIdentifier}(?:${pemBreak}${base64}{16,})+(?:${pemBreak}${base64}{1,15}(?=${pemBreak}(?:-----|["']|$)))?`,
     'g',
   ),
 };
@@ -430,7 +432,7 @@ const maxLinesInKeyGap = 4;
 const keyBoundary = /-----(BEGIN|END) [A-Z ]{0,20}PRIVATE KEY-----(?!.*?-----[BE])/;
 /** Base64 that ends a line or string: long and in both cases, or padded, or alone on its line. */
 const keyLine = new RegExp(
-  String.raw`(?<![^\s"'])(?:(?![\da-fx]+\b(?![+/\\]))(?![A-Za-z]+(?:Exception|Error)\b)(?=\S{1,64}[A-Z])${base64}{16,}|${base64}{2,14}=|(?<=${afterPrefix}\s{0,64})(?![A-Z]?[a-z]+\s*$)(?:${base64}{4})+)(?=\s*(?:$|-----)|\.{3}|\\[nr]|["'](?![:\w]))`,
+  String.raw`(?<![^\s"'])(?:${noIdentifier}(?![\da-fx]+\b(?![+/\\]))(?![A-Za-z]+(?:Exception|Error)\b)(?=\S{1,64}[A-Z])${base64}{16,}|${base64}{2,14}=|(?<=${afterPrefix}\s{0,64})(?![A-Z]?[a-z]+\s*$)(?:${base64}{4})+)(?=\s*(?:$|-----)|\.{3}|\\[nr]|["'](?![:\w]))`,
   'g',
 );
 

@@ -86,6 +86,8 @@ const keys = [
   pem(keyLine, 'hunter==').toReversed(),
   pem('Proc-Type: 4,ENCRYPTED', 'DEK-Info: AES-128-CBC,0123456789ABCDEF', '', keyLine),
   pem(keyLine, 'another thread is done', keyLine),
+  [pem(keyLine, keyLine).join('&#10;')],
+  [pem(keyLine, keyLine).join('<br>')],
   ['secret: -----BEGIN PRIVATE KEY-----', keyLine],
 ].map((lines) => lines.join('\n'));
 
@@ -120,6 +122,11 @@ const harmless = [
   'expected -----BEGIN PRIVATE KEY----- but got CKR_DATA_INVALID\nInvalidKeySpecException',
   `-----BEGIN CERTIFICATE-----\n${keyLine}\n-----END CERTIFICATE-----`,
   `key id ${keyLine}`,
+  'no -----BEGIN PRIVATE KEY----- InvalidKeySpecException',
+  'expected -----BEGIN PRIVATE KEY-----\nkey 0x00000000001C0A12\nlabel "paymentSigningKey2026"\nfailed: UserLoginFailure',
+  'at sts.getSessionToken(AWSSecurityTokenServiceClient.java:1)',
+  'GetSessionToken: InvalidClientTokenId',
+  'sessionToken: ExpiredTokenException',
   String.raw`secrets\test1 is not in C:\new\users`,
 ];
 
