@@ -72,7 +72,8 @@ export class CsvRecords implements MultilineRecords {
       const offset = start + piece.record(row).start;
       while ((lines[next]?.end ?? Infinity) < offset) next++;
       const own = lines[next];
-      if (own === undefined || row === from) continue;
+      // The lines that were unwrapped from the first line of a record all have the range of that line.
+      if (own === undefined || row === from || offset === starts[from]) continue;
       let isAlone = true;
       for (let at = next + 1, line; (line = lines[at]) && line.start <= end; at++)
         isAlone &&= isCopy(line) || !line.texts.some(({ text }) => looksLikeClientLog(text));

@@ -531,6 +531,16 @@ describe('a JSON record of a client log', () => {
     );
   });
 
+  it('keeps every line when it is in a cell of a CSV file', () => {
+    const text = JSON.stringify({ message: 'Cannot log in', stack });
+    const log = index(`@timestamp,@message\n${timeAt(1)},"${text.replaceAll('"', '""')}"\n`);
+    assert.deepEqual(
+      Array.from(log.kinds, (_, row) => log.text(row)),
+      ['Cannot log in', ...stack.trimEnd().split('\n')],
+    );
+    assert.equal(log.failures.length, 1);
+  });
+
   it('keeps equal strings of one array apart', () => {
     const line = clientRecord({ level: 'WARN', message: 'Nobody has seen this' });
     const log = index(JSON.stringify({ events: [line, line, line] }, undefined, 2));
