@@ -53,8 +53,6 @@ export let frequent: usize = 0;
 /** Whether a row has the time Infinity, which the caller has to read. */
 export let hasUnreadTimes = false;
 
-let inExport = false;
-let hasTimeLines = false;
 let plainZoneMs: i32 = 0;
 
 /** Marks the bytes in a range that `storeRange` has encoded. */
@@ -150,10 +148,10 @@ function setKind(row: usize, id: usize): void {
  * @returns whether lines like it are frequent enough to learn one
  */
 function miss(line: usize, length: usize, row: usize, hash: u32): bool {
-  const id = plainId(line, length, inExport);
+  const id = plainId(line, length);
   if (id < 0) store<usize>(4 * unmatchedCount++, row, unmatched);
   else setKind(row, id);
-  setTime(row, id < 0 || hasTimeLines ? NaN : plainTime(line, line + length, plainZoneMs));
+  setTime(row, id < 0 ? NaN : plainTime(line, line + length, plainZoneMs));
   store<f64>(8 * row, 0, threads);
   const enough = id > 0 ? plainMissesToLearn : missesToLearn;
   const before = load<u32>(8 * (hash >> 16), buckets + 4) - (hash << 8);
@@ -173,12 +171,9 @@ function folded(sum: v128, seed: u64): u32 {
 
 /**
  * Empties the columns.
- * @param timeLines whether times have lines of their own
  * @param zoneMs for a time without a zone
  */
-export function begin(lineEnd: i8, isExport: bool, timeLines: bool, zoneMs: i32): void {
-  inExport = isExport;
-  hasTimeLines = timeLines;
+export function begin(lineEnd: i8, zoneMs: i32): void {
   plainZoneMs = zoneMs;
   hasUnreadTimes = false;
   rowCount = kindCount = unmatchedCount = 0;

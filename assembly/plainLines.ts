@@ -156,53 +156,51 @@ function followsColon(line: usize, sign: usize): bool {
 }
 
 // Little-endian text.
-const quotedMessage: u64 = 0x6567617373656d22; // "message
 const logEnd: u32 = 0x22676f6c; // log"
 const messageEnd: u32 = 0x22656761; // age"
+const msgEnd: u32 = 0x2267736d; // msg"
 const lastLineEnd: u16 = 0x226e; // n"
 
 /**
  * Whether `unwrapRecords` finds exactly one record in a line of JSON, and no escape can hide a clue: at
- * most one member may be a message, which is not empty, and the only escape is a final line end.
+ * most one member may be a message, which is not empty, no list of records precedes it, and the only escape is a final line end.
  */
 function isOneRecord(line: usize, end: usize): bool {
   let messages = 0;
-  for (let at = line; at < end - 1; at++) {
-    const byte = load<u8>(at);
-    if (byte < 0x20 || (byte == 0x5c && load<u16>(at, 1) != lastLineEnd)) return false;
-    const word = load<u32>(at) | 0x202020;
-    if (word != logEnd && word != messageEnd) continue;
-    const value = at + (load<u8>(at, 5) == 0x20 ? 6 : 5);
-    if (++messages > 1 || load<u8>(at, 4) != 0x3a || load<u8>(value) != 0x22) return false;
-    const first = load<u8>(value, 1);
-    if (first < 0x20 || first == 0x22 || first == 0x5c) return false;
+  for (let block = line; block < end - 1; block += 16) {
+    const bytes = v128.load(block);
+    const within = (1 << min(16, i32(end - 1 - block))) - 1;
+    const spaces = where(bytes, 0x09) | where(bytes, 0x0a) | where(bytes, 0x0d);
+    if (i8x16.bitmask(i8x16.lt_u(bytes, i8x16.splat(0x20))) & ~spaces & within) return false;
+    // Backslashes, brackets, and the last three letters of each string.
+    const marks = where(bytes, 0x5c) | where(bytes, 0x5b) | where(v128.load(block, 3), 0x22);
+    for (let left = marks & within; left != 0; left &= left - 1) {
+      const at = block + ctz(left);
+      if (load<u8>(at) == 0x5c && load<u16>(at, 1) != lastLineEnd) return false;
+      if (load<u8>(at) == 0x5b && messages == 0 && (load<u8>(at, 1) | 0x20) == 0x7b) return false;
+      const word = load<u32>(at) | 0x202020;
+      if (word != logEnd && word != messageEnd && word != msgEnd) continue;
+      const colon = at + (load<u8>(at, 4) == 0x20 ? 5 : 4);
+      const value = colon + (load<u8>(colon, 1) == 0x20 ? 2 : 1);
+      if (++messages > 1 || load<u8>(colon) != 0x3a || load<u8>(value) != 0x22) return false;
+      const first = load<u8>(value, 1);
+      if (first < 0x20 || first == 0x22 || first == 0x5c) return false;
+    }
   }
   return load<u8>(end - 1) != 0;
 }
 
-/** Whether a member's line has only a name and a string, and so no bracket of the document. */
-function isOneString(line: usize, end: usize): bool {
-  let quotes = 0;
-  for (let at = line; at < end; at += 16) quotes += popcnt(where(v128.load(at), 0x22) & ((1 << min(16, i32(end - at))) - 1));
-  if (load<u8>(end - 1) == 0x0d) end--;
-  if (load<u8>(end - 1) == 0x2c) end--;
-  return quotes == 4 && load<u8>(end - 1) == 0x22;
-}
-
 /**
- * @param isExport whether it is in an indented JSON document, where only messages are rows
  * @returns the length of a plain line that every format prints unchanged: ASCII words with single
  * spaces between them; 0 for another plain line; either plus `errorIds` for an error, or `exceptionIds`; -1 if it is not plain
  */
-export function plainId(line: usize, length: usize, isExport: bool): i32 {
+export function plainId(line: usize, length: usize): i32 {
   // Docker's pieces of a long line are joined.
   if (length > 1 << 14) return -1;
   const end = line + length;
   let first = line;
   while (load<u8>(first) == 0x20) first++;
-  if (isExport && (load<u64>(first) != quotedMessage || load<u8>(first, 8) != 0x22)) return -1;
-  if (isExport && !isOneString(first, end)) return -1;
-  if (isExport || load<u8>(first) == 0x7b) return isOneRecord(line, end) ? firstId(line, end, true) : -1;
+  if (load<u8>(first) == 0x7b) return isOneRecord(line, end) ? firstId(line, end, true) : -1;
   let visible = 0;
   let changed = i32(load<u8>(line) == 0x20 || load<u8>(end - 1) == 0x20);
   for (let at = line; at < end; at += 16) {

@@ -24,6 +24,8 @@ export interface ClientRows {
   timeMs(row: number): number | undefined;
   /** As printed, but without colours and passwords. */
   text(row: number): string;
+  /** Like `text`, with the other members of a JSON record in which a search looks. Never shown. */
+  searchedText(row: number): string;
   /** A number for `isSameSource`. */
   source(row: number): number;
   /** In the file, from 1. */

@@ -101,7 +101,7 @@ function buildKindTest(
       const contains = fragmentTest(word);
       const inText =
         hasWildcard(word) || hasApostrophe(word.text)
-          ? (row: number) => contains(log.text(row))
+          ? (row: number) => contains(log.searchedText(row))
           : buildTextTest(log, word.text.toLowerCase(), (text) => text.toLowerCase());
       return (sample) => contains(explanationOf(sample)?.fact.name ?? '') || inText;
     }
@@ -175,7 +175,8 @@ function buildQuoteTest(log: ClientRows, wanted: TextCondition): KindMatch {
     .slice(0, 3)
     .map(verbatim);
   const isMatch = rawTextTest(wanted);
-  return (row) => isExact(row) || (longest.every((has) => has(row)) && isMatch(log.text(row)));
+  return (row) =>
+    isExact(row) || (longest.every((has) => has(row)) && isMatch(log.searchedText(row)));
 }
 
 /** Reads a row's text only if its pattern cannot decide the match. */
@@ -198,7 +199,7 @@ function buildTextTest(
   return (row) => {
     const pattern = log.pattern(row);
     const answer = pattern === undefined ? 'open' : (answers.get(pattern) ?? answerOf(pattern));
-    return answer === 'open' ? fold(log.text(row)).includes(wanted) : answer;
+    return answer === 'open' ? fold(log.searchedText(row)).includes(wanted) : answer;
   };
 }
 

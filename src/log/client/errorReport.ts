@@ -240,7 +240,7 @@ export class ErrorReport {
   private continuesWith(seen: LazyLine): boolean {
     const { first, last } = this;
     const { line } = seen;
-    if (line.isEcho === true && seen.at === last.at) return true;
+    if (line.isEcho === true) return true;
     if (isBareAnswer(last.line) && last === first)
       return line.kind === 'answer' && !hasErrorCode(line.message);
     const isNext = seen.index - last.index <= 1;

@@ -1,6 +1,5 @@
 import { getOrAdd } from '../../log/collections/maps';
 import type { LogBytes } from '../../log/scan/logBytes';
-import { findRecordLine } from '../../log/client/indexing/lineLayout';
 import type { LineMatcher, MatchedLines } from '../../log/client/indexing/lineMatcher';
 import { maxPatternBytes, type LinePattern } from '../../log/client/indexing/linePattern';
 import type { PartJob } from './partJob';
@@ -24,9 +23,6 @@ interface PartMessage {
 /** Numbering starts again after this many patterns, so that memory stays bounded. */
 const maxSent = 1 << 14;
 
-/** How far to look for the start of a JSON record. A block that begins within one is matched again by its reader. */
-const recordSearchBytes = 1 << 13;
-
 /** Matches the parts of a client log, which are read straight into the matcher's memory. */
 export function createClientJob(
   matcher: LineMatcher,
@@ -44,21 +40,18 @@ export function createClientJob(
     setup: form,
     // A long line may be cut: `ClientReader` joins it again.
     partStart(log, from, to) {
-      const bytes = read(log, from, Math.min(to, from + recordSearchBytes));
-      const record = form.hasRecordLines ? findRecordLine(bytes) : -1;
-      return from + (record < 0 ? bytes.subarray(0, maxPatternBytes).indexOf(lineEnd) + 1 : record);
+      return from + read(log, from, Math.min(to, from + maxPatternBytes)).indexOf(lineEnd) + 1;
     },
     *index(log, part) {
       const blocks: Block[] = [];
       for (let offset = part.from, length; offset < part.to; offset += length) {
         const most = read(log, offset, part.to);
-        const last = Math.max(0, most.length - recordSearchBytes);
-        const isCut = form.hasRecordLines && offset + most.length < part.to;
-        const record = isCut ? findRecordLine(most.subarray(last)) : -1;
-        length = record < 0 ? most.lastIndexOf(lineEnd) + 1 || most.length : last + record;
+        length = most.lastIndexOf(lineEnd) + 1 || most.length;
         const bytes = most.subarray(0, length);
         const checksums = matcher.memory.checksums(bytes);
-        blocks.push({ offset, length, checksums, lines: matcher.match(bytes, form) });
+        // A document is matched by its reader, which first cuts it into records.
+        const lines = form.layout === 'lines' ? matcher.match(bytes, form) : undefined;
+        blocks.push({ offset, length, checksums, lines });
         yield;
       }
       return blocks;

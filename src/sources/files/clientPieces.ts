@@ -116,7 +116,8 @@ async function* readAfterHead(
     reader.rewind(),
     file.size,
     {
-      workers: Math.min(availableParallelism() - 1, maxWorkers),
+      workers:
+        reader.form.layout === 'lines' ? Math.min(availableParallelism() - 1, maxWorkers) : 0,
       ahead: partsAhead,
       ...options,
     },

@@ -42,7 +42,7 @@ export function* indexClientLog(
 interface IndexedPiece extends Pick<ClientPiece, 'kinds' | 'patterns' | 'firstLine' | 'form'> {
   readonly firstRow: number;
   readonly lines: Uint32Array;
-  readonly parts: Uint32Array | undefined;
+  readonly places: Uint32Array | undefined;
   /** Only if some line names its source. */
   readonly threads: Float64Array | undefined;
   readonly texts: () => ClientRowTexts;
@@ -82,7 +82,7 @@ export class ClientIndex {
       firstLine,
       form,
       lines,
-      parts: piece.rows.parts,
+      places: piece.rows.places ?? piece.rows.parts,
       kinds,
       patterns,
       threads: columns.threads.some(sourceKeyOfThread) ? columns.threads.slice() : undefined,
@@ -124,9 +124,13 @@ export class ClientIndex {
         ),
       text: (row) =>
         cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
+      searchedText: (row) =>
+        cursor.read(row, (at, texts, part) =>
+          texts.searchedText(at, part.patterns[part.kinds[at] ?? 0]),
+        ),
       source: (row) => cursor.read(row, (at, _, part) => part.threads?.[at] ?? 0),
       timeMs: (row) => (Number.isNaN(times[row]) ? undefined : (times[row] ?? 0) / 1000),
-      recordInLine: (row) => cursor.read(row, (at, _, part) => part.parts?.[at] ?? 0),
+      recordInLine: (row) => cursor.read(row, (at, _, part) => part.places?.[at] ?? 0),
       lineNumber: (row) =>
         cursor.read(row, (at, _, part) => part.firstLine + (part.lines[at] ?? 0)),
     };

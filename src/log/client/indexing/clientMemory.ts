@@ -17,12 +17,7 @@ type ClientExports = Readonly<
   Record<Area | `${Area}Room` | Column | Count, { readonly value: number }>
 > & {
   readonly memory: { readonly buffer: ArrayBuffer };
-  readonly begin: (
-    lineEnd: number,
-    isExport: boolean,
-    hasTimeLines: boolean,
-    zoneMs: number,
-  ) => void;
+  readonly begin: (lineEnd: number, zoneMs: number) => void;
   readonly match: (from: number, to: number) => number;
   readonly checksum: (from: number, to: number) => number;
   readonly addClue: (length: number, set: number) => void;

@@ -92,8 +92,8 @@ export class ClientPiece implements ClientRows {
     if (this.sample(row).kind !== 'record') return own;
     const known = this.rows.wrapperTimes?.[row] ?? NaN;
     if (known >= dayMs) return readGuessMs(known) === undefined ? known : own;
-    if (this.form.isExport || (this.rows.parts?.[row] ?? 0) > 0) return own;
-    const stamp = readLineStamp(this.texts.wholeLine(row), this.form.clock);
+    if ((this.rows.parts?.[row] ?? 0) > 0) return own;
+    const stamp = readLineStamp(this.texts.wholeLine(row), this.form.clock, this.form.layout);
     return stamp !== undefined && stamp.lacksYear !== true && stamp.timeMs >= dayMs
       ? stamp.timeMs
       : own;
@@ -164,6 +164,10 @@ export class ClientPiece implements ClientRows {
 
   text(row: number): string {
     return this.texts.text(row, this.pattern(row));
+  }
+
+  searchedText(row: number): string {
+    return this.texts.searchedText(row, this.pattern(row));
   }
 
   source(row: number): number {

@@ -1,14 +1,13 @@
 import { firstAtLeast } from '../../collections/binarySearch';
 import { appendBytes } from '../../syntax/byteText';
-import { lokiEntry } from '../lines/wrappedRecords';
+import { lokiEntry } from '../lines/jsonRecord';
 import { ClientPiece } from './clientPiece';
 import { CsvRecords } from './csvRecords';
-import { IndentedRecords } from './indentedRecords';
+import { DocumentRecords } from './documentRecords';
 import { LineDecoder } from './lineDecoder';
 import { RowTimes } from './rowTimes';
 import { RowYears } from './rowYears';
 import { LineMatchers, type MatchedLines } from './lineMatcher';
-import type { MultilineRecords } from './multilineRecords';
 import { bytesInMemory, type PieceBytes } from './pieceBytes';
 import { createPieceColumns } from './pieceColumns';
 import { buildRecordRows } from './recordRows';
@@ -41,7 +40,8 @@ export class ClientReader {
   private readonly times: RowTimes;
   private readonly years: RowYears;
   private readonly eventTimeMs: ClientLogOrigin['eventTimeMs'];
-  private readonly stream = { key: 0 };
+  private readonly document: DocumentRecords | undefined;
+  private beginsLine = true;
   private lineNumber = 1;
 
   /**
@@ -58,6 +58,7 @@ export class ClientReader {
     this.eventTimeMs = eventTimeMs;
     this.lineEnd = this.form.lineEnd.charCodeAt(0);
     this.decoder = new LineDecoder(this.form);
+    if (this.form.layout !== 'lines') this.document = new DocumentRecords(this.form, matchers);
     this.times = new RowTimes(this.form.clock);
     this.years = new RowYears(this.form.clock);
   }
@@ -78,7 +79,9 @@ export class ClientReader {
     // Subarrays of a Buffer are slower to create.
     const plain = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
     const bytes = (this.pending = appendBytes(this.pending, plain));
-    const end = bytes.lastIndexOf(this.lineEnd) + 1;
+    if (this.document !== undefined && bytes.length - plain.length > maxLineLength)
+      return this.take(lastRecordStart(bytes), false);
+    const end = this.form.layout === 'compact' ? bytes.length : bytes.lastIndexOf(this.lineEnd) + 1;
     if (bytes.length - end > maxLineLength) return this.take(lastRecordStart(bytes), false);
     return this.take(end, true);
   }
@@ -97,18 +100,18 @@ export class ClientReader {
 
   private take(length: number, mayWait: boolean): ClientPiece {
     const bytes = this.pending.subarray(0, length);
-    const lines = this.matchers.match(bytes, this.form);
-    const piece = this.decode(bytesInMemory(bytes, this.offset), lines, mayWait);
+    const records = this.document?.match(bytes, this.beginsLine, mayWait);
+    const lines = records ?? this.matchers.match(bytes, this.form);
+    const piece = this.decode(
+      bytesInMemory(bytes.subarray(0, records?.length), this.offset),
+      lines,
+      mayWait,
+    );
+    if (piece.bytes.length > 0) this.beginsLine = bytes[piece.bytes.length - 1] === this.lineEnd;
     // The rest of a split line has the same number.
-    if (length > 0 && bytes.at(-1) !== this.lineEnd) this.lineNumber--;
+    if (records === undefined && length > 0 && bytes.at(-1) !== this.lineEnd) this.lineNumber--;
     this.pending = this.pending.subarray(piece.bytes.length);
     return piece;
-  }
-
-  private findRecords(bytes: PieceBytes, lines: MatchedLines): MultilineRecords | undefined {
-    const { form } = this;
-    if (form.hasRecordLines) return new IndentedRecords(bytes, lines, form, this.stream);
-    return form.hasCells ? new CsvRecords(bytes.read(0, bytes.length), form.lineEnd) : undefined;
   }
 
   /**
@@ -116,13 +119,16 @@ export class ClientReader {
    * @param mayWait whether to hold back a last line or record that continues in the next chunk
    */
   private decode(all: PieceBytes, lines: MatchedLines, mayWait: boolean): ClientPiece {
-    const records = this.findRecords(all, lines);
+    const { form, document } = this;
+    const isCsv = form.hasCells && document === undefined;
+    const records = isCsv ? new CsvRecords(all.read(0, all.length), form.lineEnd) : undefined;
     const length = mayWait ? (records?.completeLength ?? all.length) : all.length;
     const bytes = { ...all, length };
     const matched = length < all.length ? linesBefore(lines, length) : lines;
-    const { decoded, count } = this.decoder.decode(bytes, matched, this.lineNumber, mayWait);
-    records?.completeLines?.(matched);
+    const { decoded, count } = this.decoder.decode(bytes, matched, mayWait);
+    document?.inheritSources(matched.columns.threads);
     const rows = buildRecordRows(matched, decoded);
+    document?.place(rows, decoded, this.lineNumber);
     const { columns, samples } = rows;
     if (this.eventTimeMs !== undefined) {
       for (const [row, line] of columns.lines.entries()) {
@@ -136,7 +142,7 @@ export class ClientReader {
     const piece = records?.joinRows(whole) ?? whole;
     this.times.complete(piece);
     this.offset += used.length;
-    this.lineNumber += count;
+    this.lineNumber += document?.lines[count] ?? count;
     return piece;
   }
 }

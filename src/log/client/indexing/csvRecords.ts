@@ -4,7 +4,7 @@ import { findCopiedLines } from '../lines/copiedLines';
 import { looksLikeClientLog } from '../lines/looksLikeClientLog';
 import { unwrapRecords } from '../lines/wrappedRecords';
 import type { ClientPiece } from './clientPiece';
-import { maxRecordBytes, type MultilineRecords } from './multilineRecords';
+import { maxRecordBytes } from './jsonCuts';
 import { RowLink } from './recordRows';
 
 /** The part of a cell that is on one line of the file, as a byte range of the piece. */
@@ -15,7 +15,8 @@ interface CellLine {
 }
 
 /** The records of a CSV file, whose quoted cells may have several lines. */
-export class CsvRecords implements MultilineRecords {
+export class CsvRecords {
+  /** The bytes before a last record that may go on in the next chunk. */
   readonly completeLength: number;
   private readonly text: string;
   /** Where each record ends. Few have several rows, so only those are parsed again for their cells. */
@@ -33,6 +34,7 @@ export class CsvRecords implements MultilineRecords {
     this.completeLength = isAwaited ? text.slice(0, at).lastIndexOf(lineEnd) + 1 : text.length;
   }
 
+  /** Links the rows of each record, and drops the copies of a line. */
   joinRows(piece: ClientPiece): ClientPiece {
     const { starts } = piece.columns;
     const copies = new Set<number>();

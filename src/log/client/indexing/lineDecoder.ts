@@ -1,13 +1,16 @@
-import { findErrorId } from '../lineRoles';
+import { findErrorId, lineRoleOf } from '../lineRoles';
 import { decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { ContextTracker } from '../lines/lineContext';
 import { hashSourceName, findSourceName } from '../lines/lineSource';
 import { createStampReader, toRowTimeMs } from '../lines/lineTimes';
-import { isLineFragment, joinLineFragments, unwrapRecords } from '../lines/wrappedRecords';
+import type { ClientLine } from '../lines/clientLine';
+import { explanationOf } from '../lines/describeClientLine';
+import { isLineFragment, joinLineFragments } from '../lines/lineFragments';
+import { isJsonLine, unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 import type { MatchedLines } from './lineMatcher';
 import type { PieceBytes } from './pieceBytes';
 import type { DecodedFileLine, DecodedRecord } from './recordRows';
-import { lineContent, readTimestamp, decodeLineBytes, type ClientFileForm } from './rowTexts';
+import { hasContent, decodeLineBytes, type ClientFileForm } from './rowTexts';
 
 /** Container runtimes split a long line into fragments of 16 KB, so this allows a megabyte. */
 const maxFragments = 64;
@@ -32,24 +35,21 @@ function readFragments(
 /** Decodes the lines that match no pattern, and those whose meaning the line above changes. */
 export class LineDecoder {
   private readonly contexts = new ContextTracker();
-  /** The last line that was decoded. */
-  private previous = { lineNumber: 0, text: '' };
 
   constructor(private readonly form: ClientFileForm) {}
 
   /**
-   * Also sets the columns of a line that has the time of an event or continues on the next.
+   * Also sets the source of each line, and the length of one that continues on the next.
    * @param mayWait whether to hold back a last line that continues in the next chunk
    * @returns `count` is the number of lines without that one
    */
   decode(
     bytes: PieceBytes,
     { columns, patterns, unmatched, texts }: MatchedLines,
-    firstLine: number,
     mayWait: boolean,
   ): { readonly decoded: readonly DecodedFileLine[]; readonly count: number } {
     const { form, contexts } = this;
-    const { starts, lengths, kinds, times, threads } = columns;
+    const { starts, lengths, kinds, threads } = columns;
     const textAt = (row: number): string =>
       decodeLineBytes(bytes.read(starts[row] ?? 0, (starts[row] ?? 0) + (lengths[row] ?? 0)));
     const decoded: DecodedFileLine[] = [];
@@ -62,10 +62,7 @@ export class LineDecoder {
       const own = isUnmatched ? (texts[at++] ?? '') : textAt(row);
       const fragments = isLineFragment(own) ? readFragments(own, row, count, textAt) : [own];
       const text = fragments.length > 1 ? (joinLineFragments(fragments) ?? own) : own;
-      const lineNumber = firstLine + row;
-      const previous = this.previous.lineNumber === lineNumber - 1 ? this.previous.text : '';
-      const content = lineContent(form, text, previous);
-      const isOpen = content.includes('liquidSecurity') && mayContinue(content);
+      const isOpen = !form.isExport && mayContinue(text);
       if (
         mayWait &&
         row + fragments.length === count &&
@@ -74,15 +71,12 @@ export class LineDecoder {
         const waiting = fragments.map((_, index) => ({ row: row + index, records: [] }));
         return { decoded: [...decoded, ...waiting], count: row };
       }
-      if (isUnmatched && form.hasTimeLines)
-        times[row] = readTimestamp(form, text, previous)?.timeMs ?? NaN;
-      threads[row] = hashSourceName(findSourceName(text));
-      const records = this.decodeRecords(
-        content,
-        isOpen && text === own && row + 1 < count ? textAt(row + 1) : '',
-      );
+      const wrapped = hasContent(form, text) ? unwrapRecords(text, form.layout) : [];
+      const isParsed = wrapped.length > 0 && isJsonLine(text);
+      threads[row] = hashSourceName(isParsed ? wrapped[0]?.source : findSourceName(text));
+      const next = isOpen && text === own && row + 1 < count ? textAt(row + 1) : '';
+      const records = this.decodeRecords(text, wrapped, next);
       decoded.push({ row, records });
-      this.previous = { lineNumber, text };
       const first = row;
       while (row < first + Math.max(fragments.length, records.at(-1)?.line.lines ?? 1) - 1) {
         lengths[first] = (lengths[first] ?? 0) + 1 + (lengths[row + 1] ?? 0);
@@ -93,26 +87,55 @@ export class LineDecoder {
   }
 
   /** @param next the following line, on which the daemon may continue */
-  private decodeRecords(content: string, next: string): readonly DecodedRecord[] {
-    if (content.trim() === '') return [];
-    const { hasTimeLines, clock } = this.form;
+  private decodeRecords(
+    text: string,
+    all: readonly WrappedRecord[],
+    next: string,
+  ): readonly DecodedRecord[] {
+    const hasSources = all.length > 1 && isJsonLine(text);
     let stampOfRecord: ReturnType<typeof createStampReader> | undefined;
-    /** The failures of the JSON record so far. */
-    let reported: string[] = [];
-    return unwrapRecords(content).map((record, at, all) => {
+    let errors: RecordErrors | undefined;
+    return all.map((record, at) => {
       const context = this.contexts.next(record.text);
       let line = decodeRecord(record, at === all.length - 1 ? next : '', context);
       const isSameRecord = record.isSibling === true || record.start === all[at - 1]?.start;
-      if (!isSameRecord) reported = [];
-      const failure = all.length > 1 ? findErrorId(line) : undefined;
-      if (failure !== undefined && !reported.includes(failure)) reported.push(failure);
-      else if (failure !== undefined && record.isSibling === true) line = { ...line, isEcho: true };
-      const source = all.length > 1 ? hashSourceName(findSourceName(content, record.start)) : 0;
-      const needsStamp = !hasTimeLines && (line.printedTime === undefined || all.length > 1);
-      if (needsStamp) stampOfRecord ??= createStampReader(content, clock);
+      if (!isSameRecord && all.length > 1) errors = new RecordErrors();
+      if (errors?.add(line, record) === true) line = { ...line, isEcho: true };
+      const source = hasSources ? hashSourceName(record.source) : 0;
+      const needsStamp = line.printedTime === undefined || all.length > 1;
+      if (needsStamp) stampOfRecord ??= createStampReader(text, this.form.clock);
       const stampMs = needsStamp ? toRowTimeMs(stampOfRecord?.(record)) : undefined;
       const timeMs = line.printedTime === undefined ? stampMs : (line.timeMs ?? NaN);
-      return { line, context, source, timeMs, stampMs, isSameRecord };
+      return {
+        line,
+        context,
+        source,
+        timeMs,
+        stampMs,
+        isSameRecord,
+        linesAbove: record.linesAbove,
+      };
     });
+  }
+}
+
+/** The errors that one JSON record has reported so far. */
+class RecordErrors {
+  private readonly ids = new Set<string | undefined>();
+  private isExplained = false;
+  private isPaired = false;
+
+  /** @returns whether the line belongs to an error of an earlier member */
+  add(line: ClientLine, { isSibling = false, isPaired = false }: WrappedRecord): boolean {
+    const id = findErrorId(line);
+    if (id === undefined && lineRoleOf(line)?.is !== 'error') return false;
+    const isExplained = explanationOf(line) !== undefined;
+    const isOther =
+      isExplained && this.isExplained && !this.ids.has(id) && !(isPaired && this.isPaired);
+    const isEcho = isSibling && this.ids.size > 0 && !isOther;
+    this.ids.add(id);
+    this.isExplained ||= isExplained;
+    this.isPaired ||= isPaired;
+    return isEcho;
   }
 }

@@ -1,11 +1,11 @@
-import { toRowTimeMs } from '../lines/lineTimes';
+import { readLineStamp, toRowTimeMs } from '../lines/lineTimes';
 import { getOrAdd } from '../../collections/maps';
-import { dependsOnNeighbour } from '../lines/wrappedRecords';
+import type { Cuts } from './jsonCuts';
 import { ClientMemory } from './clientMemory';
 import { learnLinePattern, type LinePattern } from './linePattern';
 import { createPieceColumns, type PieceColumns } from './pieceColumns';
 import { buildClueSets, buildPlainPattern } from './plainLines';
-import { lineContent, readTimestamp, decodeLineBytes, type ClientFileForm } from './rowTexts';
+import { hasContent, decodeLineBytes, type ClientFileForm } from './rowTexts';
 
 /** The result of matching, with a row for each line. It depends on no other lines, so any thread can compute it. */
 export interface MatchedLines {
@@ -21,6 +21,9 @@ interface EncodedPattern {
   readonly parts: readonly [Int32Array, Uint8Array];
   readonly bucket: number;
 }
+
+/** Ends each cut in the matcher's memory, because a record may have several lines. UTF-8 has no such byte. */
+const cutEnd = 0xff;
 
 /** The thread's one WebAssembly instance for reading (see `instantiateWasm`), and the patterns that it holds. */
 let shared: ClientMemory | undefined;
@@ -65,7 +68,7 @@ export class LineMatcher {
   match(bytes: Uint8Array, form: ClientFileForm): MatchedLines | undefined {
     const { source, known, columns } = this;
     const { exports } = this.memory;
-    const lineEnd = this.form.lineEnd.charCodeAt(0);
+    const lineEnd = form.layout === 'lines' ? form.lineEnd.charCodeAt(0) : cutEnd;
     if (bytes.length > source.length || bytes.at(-1) !== lineEnd) return undefined;
     if (bytes.buffer !== source.buffer) source.set(bytes);
     if (this.isFull) {
@@ -78,14 +81,13 @@ export class LineMatcher {
       this.memory.clear();
       for (const pattern of loaded) this.store(pattern);
     }
-    const { isExport, hasTimeLines, clock } = this.form;
-    exports.begin(lineEnd, isExport, hasTimeLines, clock.zoneMs);
+    exports.begin(lineEnd, form.clock.zoneMs);
     for (let at = 0; at < bytes.length;) {
       at = exports.match(at, bytes.length);
       if (exports.frequent.value !== 0) this.learn(this.line(exports.rowCount.value - 1));
       else if (at < bytes.length) return undefined;
     }
-    if (exports.hasUnreadTimes.value !== 0) this.readTimes(form);
+    if (exports.hasUnreadTimes.value !== 0 && lineEnd !== cutEnd) this.readTimes(form);
     const unmatched = [...this.unmatched.subarray(0, exports.unmatchedCount.value)];
     const errorIds = exports.plainIds.value / 3;
     return {
@@ -94,15 +96,38 @@ export class LineMatcher {
         (id) => (known[id] ??= buildPlainPattern(id % errorIds, Math.floor(id / errorIds))),
       ),
       unmatched,
-      texts: unmatched.map((row) => decodeLineBytes(this.line(row))),
+      texts: lineEnd === cutEnd ? [] : unmatched.map((row) => decodeLineBytes(this.line(row))),
     };
+  }
+
+  /** Like `match`, with a row for each cut. The caller reads `texts`, and the times that are Infinity. */
+  matchCuts(
+    bytes: Uint8Array,
+    form: ClientFileForm,
+    { starts, ends }: Cuts,
+  ): MatchedLines | undefined {
+    const { source } = this;
+    const shift = starts.length;
+    if (shift + bytes.length > source.length) return undefined;
+    source.set(bytes, shift);
+    let length = 0;
+    starts.forEach((start, row) => {
+      const end = ends[row] ?? 0;
+      source.copyWithin(length, shift + start, shift + end);
+      length += end - start;
+      source[length++] = cutEnd;
+    });
+    const matched = this.match(source.subarray(0, length), form);
+    if (matched?.columns.starts.length !== starts.length) return undefined;
+    matched.columns.starts.set(starts);
+    return matched;
   }
 
   /** Reads the times that are printed in a form that WebAssembly does not know. */
   private readTimes(form: ClientFileForm): void {
     const times = this.columns.times.subarray(0, this.memory.exports.rowCount.value);
     for (let row = times.indexOf(Infinity); row >= 0; row = times.indexOf(Infinity, row + 1))
-      times[row] = toRowTimeMs(readTimestamp(form, decodeLineBytes(this.line(row))));
+      times[row] = toRowTimeMs(readLineStamp(decodeLineBytes(this.line(row)), form.clock));
   }
 
   private line(row: number): Uint8Array {
@@ -111,10 +136,8 @@ export class LineMatcher {
   }
 
   private learn(line: Uint8Array): void {
-    const { isExport } = this.form;
-    const text = decodeLineBytes(line);
-    if (this.isFull || (isExport && dependsOnNeighbour(text))) return;
-    const pattern = learnLinePattern(line, this.form, lineContent(this.form, text).trim() !== '');
+    if (this.isFull) return;
+    const pattern = learnLinePattern(line, this.form, hasContent(this.form, decodeLineBytes(line)));
     if (pattern === undefined) return;
     const parts = encodePattern(pattern, this.known.length);
     const entry = { parts, bucket: this.memory.exports.frequent.value };
@@ -141,36 +164,33 @@ export class LineMatchers {
   private bytes = 0;
 
   of(form: ClientFileForm): LineMatcher {
-    const key = [
-      form.lineEnd,
-      form.isExport,
-      form.hasTimeLines,
-      form.isCsv,
-      form.clock.zoneMs,
-    ].join();
+    const key = [form.lineEnd, form.layout, form.isCsv, form.clock.zoneMs].join();
     return getOrAdd(this.matchers, key, () => new LineMatcher(form));
   }
 
-  match(bytes: Uint8Array, form: ClientFileForm): MatchedLines {
+  match(bytes: Uint8Array, form: ClientFileForm, cuts?: Cuts): MatchedLines {
     this.bytes += bytes.length;
-    return (
-      (this.bytes > fewBytes ? this.of(form).match(bytes, form) : undefined) ??
-      splitLines(bytes, form)
-    );
+    const matcher = this.bytes > fewBytes ? this.of(form) : undefined;
+    const matched = cuts ? matcher?.matchCuts(bytes, form, cuts) : matcher?.match(bytes, form);
+    return matched ?? leaveUnmatched(bytes, cuts ?? cutLines(bytes, form));
   }
 }
 
-/** Leaves all lines unmatched. */
-function splitLines(bytes: Uint8Array, { lineEnd }: ClientFileForm): MatchedLines {
-  const ends: number[] = [];
+function cutLines(bytes: Uint8Array, { lineEnd }: ClientFileForm): Cuts {
+  const cuts: Cuts = { starts: [], ends: [], length: bytes.length };
   for (let start = 0, end; start < bytes.length; start = end + 1) {
     end = bytes.indexOf(lineEnd.charCodeAt(0), start);
     if (end < 0) end = bytes.length;
-    ends.push(end);
+    cuts.starts.push(start);
+    cuts.ends.push(end);
   }
+  return cuts;
+}
+
+function leaveUnmatched(bytes: Uint8Array, { starts, ends }: Cuts): MatchedLines {
   const columns = createPieceColumns(ends.length);
   const texts = ends.map((end, row) => {
-    const start = (ends[row - 1] ?? -1) + 1;
+    const start = starts[row] ?? 0;
     columns.starts[row] = start;
     columns.lengths[row] = end - start;
     columns.lines[row] = row;

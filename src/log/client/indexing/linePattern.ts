@@ -5,9 +5,11 @@ import { explanationOf, reportsFailure } from '../lines/describeClientLine';
 import { errorFormOf, beginsError, namesHsm } from '../lines/errorForms';
 import { isContextual } from '../lines/lineContext';
 import { findSourceName } from '../lines/lineSource';
-import type { LineTimestamp } from '../lines/lineTimes';
-import { readTimestamp, decodeLineBytes, type ClientFileForm } from './rowTexts';
-import { isLineFragment, unwrapRecords, type PrintedRecord } from '../lines/wrappedRecords';
+import { readLineStamp, type LineTimestamp } from '../lines/lineTimes';
+import { decodeLineBytes, type ClientFileForm } from './rowTexts';
+import type { JsonLayout } from '../lines/fileHead';
+import { isLineFragment } from '../lines/lineFragments';
+import { unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 
 /** A byte range in a line. */
 export interface ByteSpan {
@@ -26,19 +28,22 @@ export interface VaryingByte {
 export interface LinePattern {
   /** The line it was learned from; empty if its lines have no common form. */
   readonly bytes: Uint8Array;
-  /** That line decoded; undefined for skipped lines, such as the brackets of a JSON document. */
+  /** That line decoded; undefined for skipped lines, such as the header of a CSV file. */
   readonly sample: ClientLine | undefined;
   readonly varying: readonly VaryingByte[];
-  /** The text of its rows, with `anyDigit` for what varies; undefined for plain lines. */
+  /** The searched text of its rows, with `anyDigit` for what varies; undefined for plain lines. */
   readonly text: string | undefined;
   /** Whether `text` is the whole line, with no wrapper or colours. */
   readonly isBare: boolean;
   /**
    * Unix ms in 13 digits, or a time like ISO 8601 without its zone, which is `zoneMs` ahead of UTC.
-   * `unread` for any other form, which `readTimestamp` reads from each line.
+   * `unread` for any other form, which `readLineStamp` reads from each line.
    */
   readonly time: ByteSpan | 'unread' | undefined;
   readonly zoneMs: number;
+  readonly layout?: JsonLayout;
+  /** See `WrappedRecord`. */
+  readonly linesAbove?: number | undefined;
   readonly process?: ByteSpan | undefined;
   readonly thread?: ByteSpan | undefined;
   readonly key?: ByteSpan | undefined;
@@ -54,7 +59,7 @@ export const maxPatternBytes = 2048;
  * names such as Hsm1 and pkcs11.
  */
 const numbers =
-  /\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?:pkcs|PKCS#?)\d+|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x)[\da-f]+\b)|(\d+)/g;
+  /\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?:pkcs|PKCS#?)\d+|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x|;[a-z]=)[\da-f]+\b)|(\d+)/g;
 
 const latin1 = new TextDecoder('latin1');
 
@@ -72,23 +77,28 @@ export function learnLinePattern(
 ): LinePattern | undefined {
   if (line.length > maxPatternBytes) return undefined;
   const whole = decodeLineBytes(line);
-  const record = findLearnableRecord(whole);
+  const { layout, clock } = form;
+  const decode = (some: Uint8Array): ClientLine =>
+    decodeClientLine(decodeLineBytes(some), '', layout);
+  const record = findLearnableRecord(whole, layout);
   if (record === undefined) return undefined;
   const sample = decodeRecord(record, '');
   // Codes are deduplicated, so a trial that turns one into another of the line would go unnoticed.
   if (new Set(sample.codes.map(({ set }) => set)).size < sample.codes.length) return undefined;
   const bytes = Uint8Array.from(line);
   const timeOf = (some: Uint8Array): LineTimestamp | undefined => {
-    if (sample.printedTime === undefined) return readTimestamp(form, decodeLineBytes(some));
-    const { printedTime = '', timeMs = NaN } = decodeClientLine(decodeLineBytes(some));
+    if (sample.printedTime === undefined)
+      return readLineStamp(decodeLineBytes(some), clock, layout);
+    const { printedTime = '', timeMs = NaN } = decode(some);
     return { printed: printedTime, timeMs };
   };
   const stamp = timeOf(bytes);
   const time = stamp && findTimeSpan(bytes, stamp, timeOf);
   if (time === undefined && sample.printedTime !== undefined) return undefined;
-  const found = findVaryingNumbers(bytes, sample, time, stamp?.printed.length ?? 0);
+  const found = findVaryingNumbers(bytes, record, decode, time, stamp?.printed.length ?? 0);
   if (found === undefined) return undefined;
-  const text = maskVaryingDigits(record.text, withOtherDigits(bytes, found.varying));
+  const [trial] = unwrapRecords(decodeLineBytes(withOtherDigits(bytes, found.varying)), layout);
+  const text = trial && maskVaryingDigits(searchedTextOf(record), searchedTextOf(trial));
   if (text === undefined) return undefined;
   const name = findSourceName(whole);
   const source =
@@ -103,21 +113,26 @@ export function learnLinePattern(
     time: time ?? (stamp && 'unread'),
     zoneMs: stamp && time ? zoneOf(stamp, time) : 0,
     source,
+    layout,
+    linesAbove: record.linesAbove,
   };
 }
 
 /** Returns a line's only record, unless it has a secret, depends on other lines, or has a copy whose digits may differ next time. */
-function findLearnableRecord(line: string): PrintedRecord | undefined {
-  const [record, other] = unwrapRecords(line);
+function findLearnableRecord(line: string, layout: JsonLayout): WrappedRecord | undefined {
+  const [record, other] = unwrapRecords(line, layout);
   if (record === undefined || other !== undefined || record.hasCopy === true) return undefined;
   if (maskSecrets(record.text) !== record.text || mayContinue(line)) return undefined;
   return isContextual(record.text) || isLineFragment(line) ? undefined : record;
 }
 
+function searchedTextOf({ text, searched }: WrappedRecord): string {
+  return searched === undefined ? text : `${text}\n${searched}`;
+}
+
 /** Puts `anyDigit` where a trial line differs; undefined if the trial changes the length or looks like a secret. */
-function maskVaryingDigits(text: string, trial: Uint8Array): string | undefined {
-  const changed = unwrapRecords(decodeLineBytes(trial))[0]?.text;
-  if (changed?.length !== text.length || changed.includes(anyDigit)) return undefined;
+function maskVaryingDigits(text: string, changed: string): string | undefined {
+  if (changed.length !== text.length || changed.includes(anyDigit)) return undefined;
   if (maskSecrets(changed) !== changed) return undefined;
   return text.replace(/[\da-f]/g, (digit, at: number) =>
     changed[at] === digit ? digit : anyDigit,
@@ -153,33 +168,46 @@ type MemberSpans = Partial<Record<(typeof members)[number], ByteSpan>>;
 /** @param stampLength the length of the time with its zone */
 function findVaryingNumbers(
   bytes: Uint8Array,
-  sample: ClientLine,
+  record: WrappedRecord,
+  decode: (bytes: Uint8Array) => ClientLine,
   time: ByteSpan | undefined,
   stampLength: number,
 ): (MemberSpans & Pick<LinePattern, 'varying'>) | undefined {
+  const { start, end } = record;
+  const sample = decodeRecord(record, '');
   const varying: VaryingByte[] = [];
   const spans: MemberSpans = {};
   const [meaning, explained] = [meaningOf(sample), explanationKeyOf(sample)];
   const meansTheSame = (trial: ClientLine): boolean =>
     meaningOf(trial) === meaning &&
     (trial.message === sample.message || explanationKeyOf(trial) === explained);
-  for (const { 1: hex, 2: decimal, index } of latin1.decode(bytes).matchAll(numbers)) {
-    const digits = Array.from((hex ?? decimal ?? '').matchAll(/[^-]/g), (digit): VaryingByte => ({
-      at: index + digit.index,
-      is: hex === undefined ? 'digit' : 'hex',
-    }));
+  const all = Array.from(
+    latin1.decode(bytes).matchAll(numbers),
+    ({ 1: hex, 2: decimal, index }) => {
+      const digits: VaryingByte[] = [];
+      for (let at = index; at < index + (hex ?? decimal ?? '').length; at++)
+        if (bytes[at] !== 0x2d) digits.push({ at, is: hex === undefined ? 'digit' : 'hex' });
+      return { decimal, index, digits, isOutside: index < start || index >= end };
+    },
+  );
+  // One trial usually shows that no number of the wrapper matters.
+  const outside = all.flatMap(({ isOutside, digits }) => (isOutside ? digits : []));
+  const isWrapperFree =
+    outside.length > 0 &&
+    JSON.stringify(decode(withOtherDigits(bytes, outside))) === JSON.stringify(sample);
+  for (const { decimal, index, digits, isOutside } of all) {
     if (digits.length === 0) continue;
     const inTime = index - (time?.at ?? Infinity);
     if (inTime >= 0 && inTime < stampLength) {
       if (inTime >= (time?.length ?? 0)) continue; // the zone
       // The century is fixed: far-off dates lose precision in microseconds.
       if (inTime === 0) digits.splice(0, time?.length === 13 ? 1 : 2);
-    } else {
-      const trial = decodeClientLine(decodeLineBytes(withOtherDigits(bytes, digits)));
+    } else if (!isOutside || !isWrapperFree) {
+      const trial = decode(withOtherDigits(bytes, digits));
       if (!meansTheSame(trial)) continue;
       // A count of errors must not vary, because 0 means success.
       const zeroed = bytes.slice().fill(0x30, index, index + digits.length);
-      if (beginsError(sample) && !beginsError(decodeClientLine(decodeLineBytes(zeroed)))) continue;
+      if (beginsError(sample) && !beginsError(decode(zeroed))) continue;
       for (const member of members.filter((name) => trial[name] !== sample[name])) {
         if (String(sample[member]) !== decimal) return undefined;
         spans[member] = { at: index, length: digits.length };

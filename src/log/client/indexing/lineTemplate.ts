@@ -47,7 +47,7 @@ export function learnLineTemplate(
   const { length } = pattern.bytes;
   if (length === 0) return undefined;
   const render = (bytes: Uint8Array): Uint8Array => {
-    const line = decodeClientLine(decodeLineBytes(bytes, 0, length));
+    const line = decodeClientLine(decodeLineBytes(bytes, 0, length), '', pattern.layout);
     const timeMs =
       zoneMs === undefined ? undefined : Date.parse(`${decodeLineBytes(bytes, length)}Z`) - zoneMs;
     return encoder.encode(

@@ -14,6 +14,7 @@ export interface DecodedFileLine {
 export interface DecodedRecord {
   readonly line: ClientLine;
   readonly context: PrecedingContext | undefined;
+  readonly linesAbove: number | undefined;
   /** Its source key; 0 to use that of its line. */
   readonly source: number;
   /** As from `toRowTimeMs`; undefined to use the time of its line. */
@@ -41,6 +42,8 @@ export interface RecordRows {
   readonly parts: Uint32Array | undefined;
   /** The time that a wrapper has for each row, in Unix ms; NaN if it has none or was not read. */
   readonly wrapperTimes: Float64Array | undefined;
+  /** In a document, `parts` counts within a JSON record, and this within a line of the file. */
+  places?: Uint32Array | undefined;
 }
 
 /** The sample of a kind that has no rows. */
@@ -89,7 +92,7 @@ export function buildRecordRows(
 
 /** Copies the given rows, in that order. */
 export function selectRecordRows(from: RecordRows, rows: readonly number[]): RecordRows {
-  const { links, parts, wrapperTimes } = from;
+  const { links, parts, places, wrapperTimes } = from;
   const contexts = new Map<number, PrecedingContext>();
   for (const [at, row] of rows.entries()) {
     const context = from.contexts.get(row);
@@ -102,6 +105,7 @@ export function selectRecordRows(from: RecordRows, rows: readonly number[]): Rec
     contexts,
     links: Uint8Array.from(rows, (row) => links[row] ?? 0),
     parts: parts && Uint32Array.from(rows, (row) => parts[row] ?? 0),
+    places: places && Uint32Array.from(rows, (row) => places[row] ?? 0),
     wrapperTimes: wrapperTimes && Float64Array.from(rows, (row) => wrapperTimes[row] ?? NaN),
   };
 }

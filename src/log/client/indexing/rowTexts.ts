@@ -1,43 +1,26 @@
 import { maskSecrets } from '../../text/secrets';
+import { clientOutcome } from '../lineRoles';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeRecord } from '../lines/decodeClientLine';
 import type { PrecedingContext } from '../lines/lineContext';
 import {
-  inferLogClock,
-  isNewestFirst,
-  readJsonStamp,
-  readLineStamp,
-  formatOnLogClock,
-  type LogClock,
-  type LineTimestamp,
-} from '../lines/lineTimes';
-import {
-  exportedTime,
-  exportedLine,
-  exportedMessage,
-  hasCells,
-  hasRecordLines,
+  detectJsonLayout,
   hasTimedRecords,
-  isCsvExport,
-  isCsvStructure,
-  isIndentedExport,
-  isLineFragment,
   isSearchResult,
-  joinLineFragments,
-  unwrapRecords,
-  type WrappedRecord,
-} from '../lines/wrappedRecords';
+  type JsonLayout,
+} from '../lines/fileHead';
+import { isLineFragment, joinLineFragments } from '../lines/lineFragments';
+import { inferLogClock, isNewestFirst, formatOnLogClock, type LogClock } from '../lines/lineTimes';
+import { hasCells, isCsvExport, isCsvStructure } from '../lines/tableRows';
+import { isIndentedRecord, unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 import type { PieceBytes } from './pieceBytes';
 
 /** How the lines of a file are written. */
 export interface ClientFileForm {
   readonly lineEnd: string;
-  /** An indented JSON document, as of CloudWatch Logs. */
+  /** A JSON document, as of CloudWatch Logs. */
   readonly isExport: boolean;
-  /** Whether that document has the times of its events. */
-  readonly hasTimeLines: boolean;
-  /** Whether it has indented JSON records, be it such a document or not. */
-  readonly hasRecordLines: boolean;
+  readonly layout: JsonLayout;
   /** A CSV file from the CloudWatch console. */
   readonly isCsv: boolean;
   /** Any CSV file. */
@@ -54,43 +37,24 @@ export interface ClientFileForm {
 
 /** @param head the beginning of a log */
 export function detectClientFileForm(head: string, nowMs = Date.now()): ClientFileForm {
-  const lineEnd = !head.includes('\n') && /\r./.test(head) ? '\r' : '\n';
-  const [isExport, isCsv] = [isIndentedExport(head), isCsvExport(head)];
+  const endsWithReturn = /^.*\r./.test(head) && hasCells(head.slice(0, head.indexOf('\r')));
+  const lineEnd = endsWithReturn || (!head.includes('\n') && /\r./.test(head)) ? '\r' : '\n';
+  const layout = detectJsonLayout(head);
+  const isCsv = isCsvExport(head);
   const clock = inferLogClock(head, nowMs);
-  const hasTimeLines = isExport && hasReadableTimeLine(head, clock);
   return {
     lineEnd,
-    isExport,
-    hasTimeLines,
-    hasRecordLines: isExport || (!isCsv && hasRecordLines(head)),
+    isExport: layout === 'indented' || layout === 'compact',
+    layout,
     isCsv,
     hasCells: isCsv || hasCells(head),
-    hasTimedRecords: hasTimedRecords(head) || hasTimeLines,
+    hasTimedRecords: hasTimedRecords(head),
     isSearchResult: isSearchResult(head),
     isInOrder: false,
     isNewestFirst: isNewestFirst(head),
     // CloudWatch's CSV is in UTC.
     clock: isCsv ? { ...clock, zoneMs: 0 } : clock,
   };
-}
-
-/** Otherwise a line keeps the time in its own text. */
-function hasReadableTimeLine(head: string, clock: LogClock): boolean {
-  return head.split(/\r\n?|\n/).some((line, at, lines) => {
-    const member = exportedTime(line, lines[at - 1] ?? '');
-    return member !== undefined && !Number.isNaN(readJsonStamp(member, clock)?.timeMs ?? NaN);
-  });
-}
-
-/** The time on a line that is no record of the SDK. In an indented document, it has a line of its own. */
-export function readTimestamp(
-  form: ClientFileForm,
-  line: string,
-  previous = '',
-): LineTimestamp | undefined {
-  if (!form.hasTimeLines) return readLineStamp(line, form.clock);
-  const member = exportedTime(line, previous);
-  return member === undefined ? undefined : readJsonStamp(member, form.clock);
 }
 
 /** Sets a line's time to that of its row (Unix ms), unless the SDK printed one. */
@@ -103,17 +67,12 @@ export function withRowTime(
   return { ...line, timeMs, printedTime: formatOnLogClock(clock, timeMs) };
 }
 
-/** A line, ready for `unwrapRecords`; empty if it belongs only to the JSON or CSV around the log. */
-export function lineContent(
-  { isExport, isCsv }: ClientFileForm,
-  line: string,
-  previous = '',
-): string {
-  if (isExport) return exportedLine(line, previous);
-  return isCsv && isCsvStructure(line) ? '' : line;
+/** Whether a line is more than a blank or a part of the CSV around the log. */
+export function hasContent({ isCsv }: ClientFileForm, line: string): boolean {
+  return line.trim() !== '' && !(isCsv && isCsvStructure(line));
 }
 
-/** The byte range of each row's line. Records on the same line share a range. */
+/** The byte range of each row's line or JSON record, which several rows may share. */
 export interface RowRanges {
   readonly starts: Uint32Array;
   readonly lengths: Uint32Array;
@@ -156,6 +115,17 @@ export class ClientRowTexts {
     return this.continuation(row) === '' ? text : `${text.trimEnd()} ${this.line(row).message}`;
   }
 
+  /** The other members of a record are searched with its first line, and with each that reports a failure. */
+  searchedText(row: number, pattern?: { readonly isBare: boolean }): string {
+    const text = this.text(row, pattern);
+    const searched = pattern?.isBare === true ? undefined : this.record(row).searched;
+    if (searched === undefined) return text;
+    const isFirst = this.records[(this.ranges.parts?.[row] ?? 0) - 1]?.searched !== searched;
+    const isShort = searched.length < 1 << 16;
+    const isLead = isFirst || (isShort && clientOutcome(this.line(row)) === 'failure');
+    return isLead ? `${text}\n${maskSecrets(searched)}` : text;
+  }
+
   wholeLine(row: number): string {
     const start = this.ranges.starts[row] ?? 0;
     return decodeLineBytes(this.bytes.read(start, start + (this.ranges.lengths[row] ?? 0)));
@@ -165,13 +135,15 @@ export class ClientRowTexts {
   record(row: number): WrappedRecord {
     const { starts, lengths, parts } = this.ranges;
     if (starts[row] !== this.start || lengths[row] !== this.length) {
-      const lines = this.wholeLine(row).split(this.form.lineEnd);
+      const { layout, lineEnd } = this.form;
+      const whole = this.wholeLine(row);
+      const lines = isIndentedRecord(whole, layout) ? [whole] : whole.split(lineEnd);
       const [line = '', next = ''] = isLineFragment(lines[0] ?? '')
         ? [joinLineFragments(lines) ?? lines[0]]
         : lines;
       this.start = starts[row] ?? 0;
       this.length = lengths[row] ?? 0;
-      this.records = unwrapRecords(this.form.isExport ? exportedMessage(line) : line);
+      this.records = unwrapRecords(line, layout);
       this.next = next;
     }
     return this.records[parts?.[row] ?? 0] ?? { text: '', start: 0, end: 0 };

@@ -58,10 +58,10 @@ export interface ClientLine {
   readonly hint?: string | undefined;
   /** For JSON and CSV: replaces the remedy of its explanation, because an earlier line gives the cause. */
   readonly remedy?: string | undefined;
-  /** Whether it repeats a failure from the same JSON record, such as the message in a stack trace. */
+  /** Whether it belongs to an error that an earlier member of its JSON record reports. */
   readonly isEcho?: boolean;
   /** The level that its JSON record has beside the message. */
-  readonly recordLevel?: string;
+  readonly recordLevel?: string | undefined;
   /** Whether it is a failure of the client although its own text does not show it. */
   readonly isAboutHsm?: boolean;
   /** Whether it is the one decoded line that stands in for all lines of its pattern or kind. */

@@ -3,6 +3,7 @@ import { findClientMessage } from '../reference/messages';
 import { callOfMethod } from '../reference/pkcs11Advice';
 import { answerText, isFailedAnswer } from './cliAnswers';
 import { codeClues, findClientCodes } from './clientCodes';
+import type { JsonLayout } from './fileHead';
 import type { PrecedingContext } from './lineContext';
 import { maskSecrets } from '../../text/secrets';
 import { unwrapRecords, type PrintedRecord } from './wrappedRecords';
@@ -33,32 +34,37 @@ const journalPrefix =
  * Decodes the records in a line, in any wrapper. Application output gets the kind `other`.
  * @param next the following line, on which the daemon may continue
  */
-export function decodeClientLines(line: string, next = ''): readonly ClientLine[] {
-  return unwrapRecords(line).map((record, at, all) =>
+export function decodeClientLines(
+  line: string,
+  next = '',
+  layout?: JsonLayout,
+): readonly ClientLine[] {
+  return unwrapRecords(line, layout).map((record, at, all) =>
     decodeRecord(record, at === all.length - 1 ? next : ''),
   );
 }
 
 /** Decodes the first record in a line. */
-export function decodeClientLine(line: string, next = ''): ClientLine {
-  return decodeClientLines(line, next)[0] ?? decodeRecord({ text: '' }, '');
+export function decodeClientLine(line: string, next = '', layout?: JsonLayout): ClientLine {
+  return decodeClientLines(line, next, layout)[0] ?? decodeRecord({ text: '' }, '');
 }
 
 /** Whether a line ends with a daemon header whose message is on the next line. */
 export function mayContinue(line: string): boolean {
-  return decodeClientLines(line, 'message').at(-1)?.lines === 2;
+  return line.includes('liquidSecurity') && decodeClientLines(line, 'message').at(-1)?.lines === 2;
 }
 
 /** Decodes one of the records that `unwrapRecords` finds. */
 export function decodeRecord(
-  { text, level }: PrintedRecord,
+  { text, level, isAboutHsm = false }: PrintedRecord,
   next: string,
   context?: PrecedingContext,
 ): ClientLine {
   // Mask passwords first, so that nothing built from a `ClientLine` can show one.
   const plain = maskSecrets(text, context?.above);
   const own = decodeMasked(plain, next);
-  const line = level === undefined ? own : { ...own, recordLevel: level };
+  const line =
+    level === undefined && !isAboutHsm ? own : { ...own, recordLevel: level, isAboutHsm };
   const hint = context?.listed ?? (plain === text ? undefined : findClientMessage(text)?.name);
   const isAnswer =
     line.kind !== 'record' &&

@@ -112,8 +112,12 @@ function classifyText(text: string, recordLevel?: string): ErrorForm | undefined
   return /^\s/.test(text) ? 'indented' : undefined;
 }
 
+export function hasHsmName(text: string): boolean {
+  return text.search(hsmName) >= 0;
+}
+
 function hasTrouble(text: string): boolean {
-  return anyWord.test(text) || (weakTrouble.test(text) && text.search(hsmName) >= 0);
+  return anyWord.test(text) || (weakTrouble.test(text) && hasHsmName(text));
 }
 
 /** The message without a leading container or log stream name, which says nothing about the line. */
@@ -156,8 +160,8 @@ export function beginsError(line: ClientLine): boolean {
 }
 
 /** Like `beginsError`, for a line that is not decoded. */
-export function isErrorText(text: string): boolean {
-  return isErrorStart(classifyText(text));
+export function isErrorText(text: string, recordLevel?: string): boolean {
+  return isErrorStart(classifyText(text, recordLevel));
 }
 
 function isErrorStart(form: ErrorForm | undefined): boolean {
@@ -167,9 +171,7 @@ function isErrorStart(form: ErrorForm | undefined): boolean {
 /** Whether a line names PKCS #11, the provider, the SDK, a token or an HSM. */
 export function namesHsm(line: ClientLine): boolean {
   const text = textWithoutSource(line);
-  return (
-    text.search(hsmName) >= 0 || (beginsError(line) && weakName.test(text) && !webWords.test(text))
-  );
+  return hasHsmName(text) || (beginsError(line) && weakName.test(text) && !webWords.test(text));
 }
 
 /**

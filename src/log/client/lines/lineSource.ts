@@ -1,7 +1,9 @@
 /** Which container, host or log stream wrote a line, in a log that mixes several. */
 import { parseAwsCliRow } from '../../containers/text/awsCliText';
 import { withoutDecoration } from './looksLikeClientLog';
-import { csvCells, isJsonLine } from './wrappedRecords';
+import { findRecordSource, parseJsonRecord } from './jsonRecord';
+import { csvCells } from './tableRows';
+import { isJsonLine } from './wrappedRecords';
 
 const time = String.raw`(?:\d{4}-\d\d-\d\dT\S{8,24}|\S{2,6} [ \d]\d \d\d:\d\d:\d\d\S{0,7}) `;
 const stream = String.raw`([\w$[\].-]{0,128}\/[\w$[\]./-]{1,256})`;
@@ -22,25 +24,13 @@ const inText = new RegExp(
     .map((form) => `^${form}`)
     .join('|'),
 );
-/** The most telling members come first: the replicas of a pod have the same container name. */
-const inJson = [
-  '@?logStream(?:Name)?|(?:container|docker)_?id',
-  'pod(?:_?name)?',
-  'container(?:_?name)?',
-  '_?hostname',
-].map((names) => new RegExp(String.raw`"(?:${names})": ?"([!#-[\]-~]{1,256})"`, 'gi'));
 
-/** @param before in a JSON document on one line, the column of the message */
-export function findSourceName(printed: string, before = 0): string | undefined {
-  const line = before === 0 ? withoutDecoration(printed) : printed;
+export function findSourceName(printed: string): string | undefined {
+  const line = withoutDecoration(printed);
   const cells = csvCells(line);
   if (cells.length > 1) return cells.find((cell) => streamCell.test(cell));
-  if (!isJsonLine(line))
-    return parseAwsCliRow(line)?.stream ?? inText.exec(line)?.slice(1).find(Boolean);
-  // Each of its records is a few members long.
-  const record = before === 0 ? line : line.slice(Math.max(0, before - 512), before);
-  const members = inJson.find((one) => record.search(one) >= 0);
-  return members && [...record.matchAll(members)].at(before === 0 ? 0 : -1)?.[1];
+  if (isJsonLine(line)) return findRecordSource(parseJsonRecord(line));
+  return parseAwsCliRow(line)?.stream ?? inText.exec(line)?.slice(1).find(Boolean);
 }
 
 /** A hash of a name, as a fraction that is added to a `threadKey`; 0 for none. Must match assembly/client.ts. */

@@ -4,9 +4,10 @@ import { zoneHours } from '../../time/ambiguousTimes';
 import { parseMonthName } from '../../time/calendarNames';
 import { parseOffsetMinutes } from '../../time/typedDate';
 import { dayMs, halfYearMs, hourMs, minuteMs } from '../../time/units';
+import type { JsonLayout } from './fileHead';
 import { withoutDecoration } from './looksLikeClientLog';
-import { JsonLayout, RecordTimes } from './jsonLayout';
-import { isJsonLine, timeNames, unwrapRecords, type WrappedRecord } from './wrappedRecords';
+import { timeNames, timeValue } from './jsonRecord';
+import { isJsonLine, unwrapRecords, type WrappedRecord } from './wrappedRecords';
 import { isoForm, matchHeaderTime } from './headerTime';
 
 /** The defaults for a time that is printed without a zone, a year or a date. */
@@ -51,7 +52,7 @@ const rowTime = /^\d{13}(?=[,\t])|^\d{10}\.\d{6}(?= )/;
 
 /** Logs Insights uses field and value pairs instead of members. */
 const timeMember = new RegExp(
-  String.raw`"(${timeNames})"\s*(?:,\s*"value"\s*)?:\s*"?(\d{10,19}(?:\.\d{1,9})?(?![\d-])|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[^"]{0,20})`,
+  String.raw`"(${timeNames})"\s*(?:,\s*"value"\s*)?:\s*"?(${timeValue})`,
   'gi',
 );
 /** Docker's member comes last, after whatever the application printed. */
@@ -62,51 +63,41 @@ export function createStampReader(
   line: string,
   logClock: LogClock,
 ): (record: WrappedRecord) => LineTimestamp | undefined {
-  const plain = withoutDecoration(line);
-  if (!isJsonLine(plain)) {
-    const stamp = readTextStamp(plain, logClock);
-    return ({ text }) => stamp ?? readTextStamp(text, logClock);
-  }
-  const members = [...plain.matchAll(timeMember)];
-  if (members.length === 0) return ({ text }) => readTextStamp(text, logClock);
-  const isOneRecord = members.length === 1 && !/[}\]]\s*,?\s*[{[]/.test(plain);
-  if (isOneRecord || dockerTime.test(plain.slice(-48))) {
-    const stamp = readJsonStamp(plain, logClock);
-    return () => stamp;
-  }
-  // A document on one line has many records.
-  const layout = new JsonLayout(plain);
-  const times = new RecordTimes(layout);
-  for (const [at, { index }] of members.entries()) times.add(layout.recordAt(index), at);
-  return ({ start, text }) =>
-    parseMemberStamp(members[times.find(layout.recordAt(start))], logClock) ??
-    readTextStamp(text, logClock);
+  const stamp = readRuntimeStamp(withoutDecoration(line), logClock);
+  return ({ time, text }) =>
+    stamp ??
+    (time ? parseMemberStamp(time.name, time.value, logClock) : readTextStamp(text, logClock));
 }
 
-/** The time of a line's first record. */
-export function readLineStamp(line: string, logClock: LogClock): LineTimestamp | undefined {
-  const plain = withoutDecoration(line);
-  const stamp = isJsonLine(plain) ? readJsonStamp(plain, logClock) : readTextStamp(plain, logClock);
-  if (stamp !== undefined || !/\d:\d\d:\d\d/.test(plain)) return stamp;
-  return readTextStamp(unwrapRecords(plain)[0]?.text ?? '', logClock);
-}
-
-/** The time among the members of JSON text. */
-export function readJsonStamp(json: string, logClock: LogClock): LineTimestamp | undefined {
-  const [, printed] = dockerTime.exec(json.slice(-48)) ?? [];
-  if (printed !== undefined) return parseIsoStamp(printed, logClock);
-  timeMember.lastIndex = 0;
-  const member = timeMember.exec(json) ?? undefined;
-  timeMember.lastIndex = 0;
-  return parseMemberStamp(member, logClock);
-}
-
-function parseMemberStamp(
-  member: RegExpExecArray | undefined,
+/** The time of a line's first record. Most lines need not be parsed for it. */
+export function readLineStamp(
+  line: string,
   logClock: LogClock,
+  layout?: JsonLayout,
 ): LineTimestamp | undefined {
-  if (member === undefined) return undefined;
-  const [, name, printed = ''] = member;
+  const plain = withoutDecoration(line);
+  const stamp = readRuntimeStamp(plain, logClock) ?? readEvidentStamp(plain, logClock);
+  if (stamp !== undefined || !/\d:\d\d:\d\d|": ?\\*"?\d{10}/.test(plain)) return stamp;
+  const [record] = unwrapRecords(plain, layout);
+  return record && createStampReader(plain, logClock)(record);
+}
+
+function readRuntimeStamp(line: string, logClock: LogClock): LineTimestamp | undefined {
+  if (!isJsonLine(line)) return readTextStamp(line, logClock);
+  const printed = line.endsWith('Z"}') ? dockerTime.exec(line.slice(-48))?.[1] : undefined;
+  return printed === undefined ? undefined : parseIsoStamp(printed, logClock);
+}
+
+/** The time of a JSON record, if it comes before any nested object or is the only one. */
+function readEvidentStamp(line: string, logClock: LogClock): LineTimestamp | undefined {
+  timeMember.lastIndex = 0;
+  const found = isJsonLine(line) ? timeMember.exec(line) : null;
+  if (found === null || (line.lastIndexOf('{', found.index) > 0 && timeMember.test(line)))
+    return undefined;
+  return parseMemberStamp(found[1] ?? '', found[2] ?? '', logClock);
+}
+
+function parseMemberStamp(name: string, printed: string, logClock: LogClock): LineTimestamp {
   if (printed[4] !== '-') return parseEpochStamp(printed);
   return parseIsoStamp(printed, name === '@timestamp' ? { ...logClock, zoneMs: 0 } : logClock);
 }

@@ -50,8 +50,18 @@ const auditWords = /\bCN_[A-Z]|\d:HSM Error|Response : |"response": ?\{|response
 export function looksLikeClientLog(text: string): boolean {
   const plain = withoutDecoration(text);
   if (hasClientMark(plain)) return true;
-  const hasError = hasHsmError(plain) || /\bRET_(?:USER|MXN)_/.test(plain);
+  const hasError =
+    hasHsmError(plain) || hasIndentedError(plain) || /\bRET_(?:USER|MXN)_/.test(plain);
   return hasError && !isTrail(plain) && !auditWords.test(plain);
+}
+
+/** In a logger's indented JSON, the level and the name of the HSM are on different lines. */
+function hasIndentedError(text: string): boolean {
+  if (!text.includes('\n') || !/\n[ \t]+"level" ?: +(?:"(?:error|fatal)"|[56]0)/i.test(text))
+    return false;
+  return (
+    /"(?:msg|message|event)" ?: +"/.test(text) && hasHsmError(text.replace(/\r?\n[ \t]+"/g, '"'))
+  );
 }
 
 /** Like `looksLikeClientLog`, but accepts only known wordings. */

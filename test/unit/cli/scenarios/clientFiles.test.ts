@@ -9,9 +9,6 @@ import type { ClientPiece } from '../../../../src/log/client/indexing/clientPiec
 import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
 import { LineMatchers } from '../../../../src/log/client/indexing/lineMatcher';
 import { detectClientFileForm } from '../../../../src/log/client/indexing/rowTexts';
-import { atOnce } from '../../../../src/log/collections/slices';
-import { MemoryBytes } from '../../../../src/log/scan/logBytes';
-import { createClientJob } from '../../../../src/sources/files/clientParts';
 import { readClientLog } from '../../../../src/sources/files/clientFile';
 import { openClientFile } from '../../../../src/sources/files/clientPieces';
 import { clientLogLines, clientRecord, containerLines } from '../../../fixtures/clientLines';
@@ -103,16 +100,20 @@ describe('a client log on the disk', () => {
     assert.ok(rows.length >= events.length);
   });
 
-  it('is matched in blocks that end between the records of indented JSON', () => {
+  it('gives each record of indented JSON its range and the line of its message, across blocks @slow', async () => {
     const events = Array.from({ length: 9000 }, (_, at) => ({ at, message: clientRecord() }));
-    const json = `${JSON.stringify({ events }, undefined, 2)}\n`;
-    const job = createClientJob(new LineMatchers().of(detectClientFileForm(json)));
-    const log = new MemoryBytes(Buffer.from(json));
-    const from = job.partStart(log, 1000, json.length)!;
-    const blocks = atOnce(job.index(log, { from, to: json.length }));
+    const a = `${JSON.stringify({ events }, undefined, 2)}\n`;
+    const { stdout } = await runCommand(['decode', '--format', 'ndjson', 'a'], { a });
+    const places = Array.from(
+      stdout.matchAll(/"line":(\d+),"offset":(\d+),"length":(\d+)/g),
+      (found) => {
+        const [, line, offset = 0, length = 0] = found.map(Number);
+        return [line, JSON.parse(a.slice(offset, offset + length)) as unknown];
+      },
+    );
     assert.deepEqual(
-      blocks.map(({ offset }) => json.slice(offset, offset + 6)),
-      ['    {\n', '    {\n'],
+      places,
+      events.map((event, at) => [4 * at + 5, event]),
     );
   });
 

@@ -59,6 +59,7 @@ const forms = {
   'in the text of the AWS CLI': each((line) => `EVENTS\t${timestamp}\t${line}\t${timestamp}`),
   'in a Logs Insights result': JSON.stringify(results, undefined, 4),
   'in a Logs Insights result on one line': JSON.stringify(results),
+  'in a CSV cell, with carriage returns after the rows': `timestamp,message\r${timestamp},"${text.replaceAll('"', '""')}"\r`,
   'in CSV rows': each((line) => `${timestamp},"${line.replaceAll('"', '""')}",stream`),
 };
 

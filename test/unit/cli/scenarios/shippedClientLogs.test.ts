@@ -16,7 +16,10 @@ import { clientRecord, connectedLine, connectingLine } from '../../../fixtures/c
 import { hoverText } from '../../../fixtures/hoverText';
 import {
   generateRecords,
+  jsonLayouts,
   lineShapes,
+  loggers,
+  type LoggedCall,
   recordShapes,
   refusedLogin,
   splitIntoLines,
@@ -86,6 +89,63 @@ describe('the failures of a generated client log', () => {
         shape(splitIntoLines(records).toReversed()),
         shape(splitIntoLines(records.toReversed())),
       ]));
+  }
+});
+
+describe('the failures that an application logs as JSON', () => {
+  const calls = fc.array(
+    fc.constantFrom<Omit<LoggedCall, 'timeMs'>>(
+      { level: 'info', message: 'Commande signée' },
+      { level: 'info', message: 'retrying after error from CloudHSM' },
+      { level: 'error', message: 'No such coupon' },
+      { level: 'error', message: 'HSM call failed', error: 'pkcs11: 0x30: CKR_DEVICE_ERROR' },
+      { level: 'error', message: 'Cannot log in', error: `${refusedLogin}\n\tat a.B.c(B.java:1)` },
+    ),
+    { minLength: 2, maxLength: 5 },
+  );
+  const wrappers = [
+    lineShapes.Docker,
+    lineShapes.CRI,
+    lineShapes['the journal, indented'],
+    recordShapes.Loki,
+    recordShapes['Logs Insights, from the AWS CLI'],
+    recordShapes['Logs Insights, as CSV'],
+    recordShapes['CSV with spaces in its names'],
+    recordShapes['a search result, indented'],
+  ];
+  const print = ({ timeMs, level, message, error = '' }: LoggedCall): string =>
+    `${new Date(timeMs).toISOString()} ${level.toUpperCase()} ${message}${error.includes('\n') ? '\n' : ' '}${error}\n`;
+
+  for (const [name, logger] of Object.entries(loggers)) {
+    it(`are those of the plain log in every wrapper, layout and order, from ${name} @slow`, () => {
+      fc.assert(
+        fc.property(
+          calls,
+          fc.constantFrom(1, 1, 50),
+          fc.boolean(),
+          fc.constantFrom(997, 1 << 16),
+          (some, repeats, isReversed, chunkBytes) => {
+            const all = Array<typeof some>(repeats)
+              .fill(some)
+              .flat()
+              .map((call, at) => ({ ...call, timeMs: timeAt(at) }));
+            const expected = factsOf(index(all.map(print).join('')));
+            if (isReversed) all.reverse();
+            const lines = all.map((call) => ({ ...call, text: JSON.stringify(logger(call)) }));
+            for (const text of [
+              ...wrappers.map((wrap) => wrap(lines)),
+              ...Object.values(jsonLayouts).map((layOut) => layOut(all.map<object>(logger))),
+            ])
+              assert.deepEqual(
+                factsOf(indexInChunks(text, chunkBytes)),
+                expected,
+                text.slice(0, 500),
+              );
+          },
+        ),
+        { numRuns: caseCount(5) },
+      );
+    });
   }
 });
 
@@ -361,8 +421,19 @@ describe('a line of an application that has JSON', () => {
       `${partsAt(1).time} {"level":"error","log":"signer","msg":"cannot reach the HSM"}`,
       `${partsAt(2).time} INFO config loaded {"log":"/var/log/app.log","slot":1}`,
       `${partsAt(3).time} INFO order rejected {"message":"bad","error":{"message":"bad"}}`,
+      `${partsAt(4).time} Payment rejected {"message":"card declined"}`,
     ];
     assert.deepEqual(textsOf(index(lines.join('\n'))), lines);
+  });
+
+  it('does not hide a record of the SDK that follows on the same line', () => {
+    assert.equal(index(`{"level":"info","msg":"Signing"}${clientRecord()}`).failures.length, 1);
+  });
+
+  it('does not show the body of a request in a document', () => {
+    const events = [{ message: first }, { body: 'sid=hunter2' }, { body: '{"sid":"hunter2"}' }];
+    for (const indent of [0, 2])
+      assert.deepEqual(textsOf(index(JSON.stringify({ events }, undefined, indent))), [first]);
   });
 
   it('takes the time of the plain line above, although other JSON has times', () => {
@@ -396,8 +467,7 @@ describe('a line of an application that has JSON', () => {
         first,
         'Signed order 7',
         '"error": "HSM is on fire"',
-        'Login failed',
-        '"Reason": "HSM connection failed",',
+        'Login failed - Reason: HSM connection failed',
         '2026-03-02 09:04:00.000 INFO Signed',
       ],
     );
@@ -539,6 +609,115 @@ describe('a JSON record of a client log', () => {
       ['Cannot log in', ...stack.trimEnd().split('\n')],
     );
     assert.equal(log.failures.length, 1);
+  });
+
+  it('is judged with its other members, but shows only an address of them in a document', () => {
+    const record = {
+      time,
+      level: 'error',
+      msg: 'connect failed',
+      hsm: '10.0.1.10',
+      sid: 'hunter2',
+    };
+    for (const text of bothForms([record, record]).slice(1))
+      assert.deepEqual(
+        index(text).failures.map((one) => [one.count, formatFailureTitle(one)]),
+        [[2, 'connect failed - hsm: 10.0.1.10']],
+      );
+  });
+
+  it('has its message and its error masked each by itself', async () => {
+    const records = [
+      { message: refusedLogin },
+      { time, msg: 'HSM call failed', error: 'password: correct horse' },
+    ];
+    for (const text of bothForms(records)) {
+      const { stdout } = await run(['decode'], text);
+      assert.match(stdout, /password: \*{4}/);
+      assert.doesNotMatch(stdout, /horse/);
+    }
+  });
+
+  it('is found by a word in any member after a runtime’s prefix, also once its pattern is known', async () => {
+    const records = Array.from({ length: 400 }, (_, at) => ({
+      timeMs: timeAt(at),
+      text: JSON.stringify({ level: 'error', message: refusedLogin, request: `req-${at}` }),
+    }));
+    for (const word of ['req-100', 'req-399']) {
+      const { stdout } = await run(
+        ['decode', '--format', 'ndjson', '--where', word],
+        lineShapes.CRI(records),
+      );
+      assert.equal((JSON.parse(stdout) as { message: string }).message, refusedLogin);
+    }
+  });
+
+  it('is read as far as it goes if it is cut off, and so is the text below it', () => {
+    const head = JSON.stringify({ events: [{ time, message }] }, undefined, 2);
+    for (const end of [head.indexOf('."') + 1, head.indexOf('."') + 2]) {
+      const log = index(`${head.slice(0, end)}\n${clientRecord()}\n`);
+      assert.deepEqual(
+        Array.from(log.kinds, (_, row) => [log.lineNumber(row), log.text(row)]),
+        [
+          [5, message],
+          [6, clientRecord()],
+        ],
+      );
+    }
+  });
+
+  it('keeps the line of its message if only the rest of its document is read, as for a hover', () => {
+    const head = JSON.stringify(
+      { events: [1, 2].map((at) => ({ ...partsAt(at), message })) },
+      undefined,
+      2,
+    );
+    for (let skipped = 0; skipped < 5; skipped++) {
+      const log = atOnce(indexClientLog(head.split('\n').slice(skipped).join('\n'), { head }));
+      assert.deepEqual(
+        Array.from(log.kinds, (_, row) => skipped + log.lineNumber(row)),
+        [5, 9],
+      );
+    }
+  });
+
+  it('keeps its time, source and place among many plain records', () => {
+    const events = Array.from({ length: 900 }, (_, at) => ({
+      logStreamName: `web/${at % 2}`,
+      timestamp: timeAt(at),
+      message: `Signed ${(at * 7919).toString(36)}`,
+    }));
+    for (const indent of [0, 2]) {
+      const log = indexInChunks(JSON.stringify({ events }, undefined, indent), 5000);
+      assert.notEqual(log.source(0), log.source(1));
+      assert.deepEqual(
+        Array.from(log.kinds, (_, row) => [
+          log.timeMs(row),
+          log.source(row),
+          log.lineNumber(row),
+          log.recordInLine(row),
+        ]),
+        events.map((_, at) => [
+          timeAt(at),
+          log.source(at % 2),
+          ...(indent ? [5 * at + 6, 0] : [1, at]),
+        ]),
+      );
+    }
+  });
+
+  it('has a row for each line of an answer of Loki, even for one without a header', () => {
+    const texts = ['Signing', refusedLogin];
+    const log = index(recordShapes.Loki(texts.map((text) => ({ timeMs: timeAt(1), text }))));
+    assert.deepEqual(
+      Array.from(log.kinds, (_, row) => log.text(row)),
+      texts,
+    );
+  });
+
+  it('is recognised in every layout if only another member names the HSM', async () => {
+    for (const text of bothForms([{ time, level: 'error', msg: 'No route', hsm: '10.0.1.10' }]))
+      assert.match((await run(['summary'], text)).stdout, /No route/);
   });
 
   it('keeps equal strings of one array apart', () => {

@@ -1,0 +1,82 @@
+import { ByteText } from '../../syntax/byteText';
+import { countLines } from '../../text/countLines';
+import { hashSourceName, sourceKeyOfThread } from '../lines/lineSource';
+import { readLineStamp, toRowTimeMs } from '../lines/lineTimes';
+import { PlainRecords } from './plainRecords';
+import { cutJson } from './jsonCuts';
+import type { LineMatchers, MatchedLines } from './lineMatcher';
+import type { DecodedFileLine, RecordRows } from './recordRows';
+import type { ClientFileForm } from './rowTexts';
+
+/** Matches the records of a JSON document as if each were a line, and gives their rows the lines of the file. */
+export class DocumentRecords {
+  /** By record, and once more for the rest: the line of the piece on which it begins. */
+  lines: number[] = [];
+  /** By matched record: how far below that its message is. */
+  private linesAbove: number[] = [];
+  /** The source key that was last named. A document may name its log stream only once. */
+  private source = 0;
+  private readonly plain: PlainRecords;
+  private readonly last = { line: 0, place: 0 };
+
+  constructor(
+    private readonly form: ClientFileForm,
+    private readonly matchers: LineMatchers,
+  ) {
+    this.plain = new PlainRecords(form);
+  }
+
+  /** @returns `length` is that of the bytes before a record that goes on in the next chunk */
+  match(
+    bytes: Uint8Array,
+    beginsLine: boolean,
+    mayWait: boolean,
+  ): MatchedLines & { length: number } {
+    const { layout, lineEnd, clock } = this.form;
+    const file = new ByteText(bytes);
+    const text = lineEnd === '\n' ? file.text : file.text.replaceAll(lineEnd, '\n');
+    const cuts = cutJson(text, layout, beginsLine, mayWait);
+    const { columns, patterns, ...matched } = this.matchers.match(bytes, this.form, cuts);
+    const textOf = (row: number): string => file.decode(cuts.starts[row], cuts.ends[row]);
+    const toDecode = new Set(matched.unmatched);
+    this.lines = countLines(text, [...cuts.starts, cuts.length]);
+    this.linesAbove = cuts.starts.map((start, row) => {
+      const pattern = patterns[columns.kinds[row] ?? 0];
+      if (pattern?.text !== undefined || toDecode.has(row) || text[start] !== '{')
+        return pattern?.linesAbove ?? 0;
+      const record = this.plain.read(textOf(row));
+      if (record === undefined) toDecode.add(row);
+      columns.times[row] = record?.timeMs ?? NaN;
+      columns.threads[row] = hashSourceName(record?.source);
+      return record?.linesAbove ?? 0;
+    });
+    const { times } = columns;
+    for (let row = times.indexOf(Infinity); row >= 0; row = times.indexOf(Infinity, row + 1))
+      times[row] = toRowTimeMs(readLineStamp(textOf(row), clock, layout));
+    const unmatched = [...toDecode].sort((one, other) => one - other);
+    return { columns, patterns, unmatched, texts: unmatched.map(textOf), length: cuts.length };
+  }
+
+  inheritSources(threads: Float64Array): void {
+    for (let row = 0; this.form.isExport && row < threads.length; row++) {
+      this.source = sourceKeyOfThread(threads[row] ?? 0) || this.source;
+      threads[row] = Math.floor(threads[row] ?? 0) + this.source;
+    }
+  }
+
+  /** Replaces the number of each row's record by the line of its message. */
+  place(rows: RecordRows, decoded: readonly DecodedFileLine[], firstLine: number): void {
+    const { lines, kinds } = rows.columns;
+    const { last } = this;
+    rows.places = new Uint32Array(lines.length);
+    const ofDecoded = decoded.flatMap(({ records }) => records.map((one) => one.linesAbove));
+    for (let row = 0, next = 0; row < lines.length; row++) {
+      const record = lines[row] ?? 0;
+      const above = rows.patterns[kinds[row] ?? 0] ? this.linesAbove[record] : ofDecoded[next++];
+      const line = (this.lines[record] ?? 0) + (above ?? 0);
+      lines[row] = line;
+      rows.places[row] = last.place = firstLine + line === last.line ? last.place + 1 : 0;
+      last.line = firstLine + line;
+    }
+  }
+}

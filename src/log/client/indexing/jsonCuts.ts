@@ -1,0 +1,111 @@
+/** Cuts JSON into records, which then take the way of lines. It may begin anywhere in a document, as for a hover. */
+import { findJsonValueEnd } from '../../containers/json/jsonCutter';
+import { isLogRecord, type JsonLayout } from '../lines/fileHead';
+import { isDocument, lokiEntry, namedValue, parseJsonRecord } from '../lines/jsonRecord';
+
+/** The ranges of records, and of the lines of other text between them. */
+export interface Cuts {
+  readonly starts: number[];
+  readonly ends: number[];
+  /** Where the rest begins, which goes on in the next chunk. */
+  length: number;
+}
+
+/** A longer record is not waited for, because it may be a whole document or lack its end. */
+export const maxRecordBytes = 1 << 18;
+
+const string = String.raw`"[^"\\\n]*(?:\\.[^"\\\n]*)*"`;
+const literal = String.raw`(?:-?\d[\d.eE+-]*|true|false|null)`;
+const leaves = String.raw`${string}|${literal}|\[(?:\s*(?:${string}|${literal})(?:,|(?=\s*\]))){0,256}\s*\]`;
+const objectOf = (value: string): string =>
+  String.raw`\{(?:\s*${string} ?: *(?:${leaves}|${value}),?){0,256}\s*\}`;
+/** Most records are whole, shallow, and have no list of other records. */
+const simpleRecord = new RegExp(objectOf(objectOf(objectOf(objectOf('null')))), 'y');
+const separator = /[\s,]{1,64}(?=\{\r?\n)/y;
+const recordStart = new RegExp(String.raw`\{|${lokiEntry}|\[\s*${namedValue}`, 'y');
+/** A string or a member outside any record, up to a bracket. */
+const looseMember = new RegExp(String.raw`${string}?(?: ?: *(?:${string}?|${literal})?)?`, 'y');
+const jsonLine = String.raw`[ \t[\]{},]*(?:"|(?:${literal},?)?\r?(?:\n|$))`;
+const jsonLineStart = new RegExp(jsonLine, 'y');
+const otherLine = new RegExp(String.raw`\n(?:(?!${jsonLine})|(?=[[{])(?<=:\s{1,8}))`);
+
+/** -1 if the pattern does not match there. */
+function findMatchEnd(pattern: RegExp, text: string, at: number): number {
+  pattern.lastIndex = at;
+  return pattern.test(text) ? pattern.lastIndex : -1;
+}
+
+/**
+ * @param text with one character for each byte
+ * @param beginsLine whether the text begins at the start of a line
+ */
+export function cutJson(
+  text: string,
+  layout: JsonLayout,
+  beginsLine: boolean,
+  mayWait: boolean,
+): Cuts {
+  const cuts: Cuts = { starts: [], ends: [], length: 0 };
+  const cut = (start: number, end: number): number => {
+    cuts.starts.push(start);
+    cuts.ends.push(end);
+    return end;
+  };
+
+  /** This and the next return where to go on, or undefined to wait for more text. */
+  function cutLine(start: number): number | undefined {
+    const found = text.indexOf('\n', start);
+    if (found < 0) return mayWait ? undefined : cut(start, text.length);
+    const bracket = found - (text[found - 1] === '\r' ? 2 : 1);
+    const end = text[bracket] === '{' ? findRecordEnd(text, bracket, mayWait) : bracket;
+    if (end === undefined) return undefined;
+    if (end === bracket || !isLogRecord(text.slice(bracket, end))) return cut(start, found) + 1;
+    if (/\w/.test(text.slice(start, bracket))) cut(start, bracket);
+    return findMatchEnd(/,?\r?\n?/y, text, cut(bracket, end));
+  }
+
+  function cutValue(at: number): number | undefined {
+    const letter = text[at];
+    if (letter !== '"' && letter !== '{' && letter !== '[')
+      return Math.max(at + 1, findMatchEnd(separator, text, at));
+    // What an array is shows only in its first element.
+    if (letter === '[' && mayWait && text.length - at < 512 && !text.includes(']', at))
+      return undefined;
+    const end =
+      letter === '"' ? findMatchEnd(looseMember, text, at) : findRecordEnd(text, at, mayWait);
+    if (end === undefined || (mayWait && letter === '"' && end + 1 >= text.length))
+      return undefined;
+    // A member's value on one line is no line of a log, which could be shown whole.
+    const isValue = layout === 'indented' && cuts.ends.at(-1) === at && text[at - 1] !== '}';
+    const isCut = end > at + 2 && (!isValue || text.slice(at, end).includes('\n'));
+    return isCut ? cut(at, end) : Math.max(at + 1, letter === '"' ? end : 0);
+  }
+
+  for (let at: number | undefined = 0; at !== undefined;) {
+    cuts.length = at;
+    if (at === text.length) break;
+    const isLineStart: boolean = at === 0 ? beginsLine : text[at - 1] === '\n';
+    const isText: boolean =
+      layout === 'mixed' || (isLineStart && findMatchEnd(jsonLineStart, text, at) < 0);
+    at = isText ? cutLine(at) : cutValue(at);
+  }
+  return cuts;
+}
+
+/** @returns `start` if the bracket opens a document or a list of records; undefined if more text is needed */
+function findRecordEnd(text: string, start: number, mayWait: boolean): number | undefined {
+  const simpleEnd = findMatchEnd(simpleRecord, text, start);
+  if (simpleEnd >= 0) return simpleEnd;
+  if (findMatchEnd(recordStart, text, start) < 0) return start;
+  const found = findJsonValueEnd(text, start, !mayWait, () => undefined);
+  let json = text.slice(start, typeof found === 'object' ? found.at : found);
+  // A record that is cut off ends where other text or the next record begins.
+  const other = json.search(otherLine);
+  if (other >= 0) json = json.slice(0, other);
+  // One long string makes no document.
+  if (json.length > maxRecordBytes && json.split(/(?<!\\)"/, 4096).length === 4096) return start;
+  if (found === undefined && other < 0 && mayWait) return undefined;
+  const record = /:\s*\[\s*[[{]/.test(json) ? parseJsonRecord(json) : undefined;
+  const isList = record !== undefined && (record.text !== json || isDocument(record));
+  return isList ? start : start + json.trimEnd().length;
+}

@@ -1,0 +1,48 @@
+import { parseJsonRecord } from '../lines/jsonRecord';
+import { readLineStamp, toRowTimeMs } from '../lines/lineTimes';
+import { unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
+import type { ClientFileForm } from './rowTexts';
+
+type PlainRecord = Pick<WrappedRecord, 'source' | 'linesAbove'> & { readonly timeMs: number };
+
+/** Learning a shape costs about as much as parsing this many records. */
+const missesToLearn = 64;
+
+/** Reads the plain records of a document. Most have the same members as an earlier one, and need not be parsed. */
+export class PlainRecords {
+  private known: { readonly shape: RegExp; readonly record: WrappedRecord } | undefined;
+  private misses = 0;
+
+  constructor(private readonly form: ClientFileForm) {}
+
+  /** Undefined unless it has exactly one line. */
+  read(json: string): PlainRecord | undefined {
+    const { clock, layout } = this.form;
+    const same = this.known?.shape.exec(json);
+    if (same) {
+      const timeMs = toRowTimeMs(readLineStamp(json, clock, layout));
+      return { timeMs, source: same[1], linesAbove: this.known?.record.linesAbove };
+    }
+    const [record, other] = unwrapRecords(json, layout);
+    if (record === undefined || other !== undefined) return undefined;
+    if (this.misses++ % missesToLearn === 0 && record.hasCopy !== true)
+      this.known = { shape: learnShape(json, record), record };
+    return { ...record, timeMs: toRowTimeMs(readLineStamp(json, clock, layout)) };
+  }
+}
+
+/** Matches the records that differ only in their line, their time, their source, which is captured, and ids. */
+function learnShape(json: string, line: WrappedRecord): RegExp {
+  const escape = (text: string): string => text.replace(/\W/g, '\\$&');
+  let pattern = '^';
+  let end = 0;
+  for (const { start, value, role } of parseJsonRecord(json).members) {
+    let varying = role === undefined && !value.includes(' ') ? '[^\\s",{[]*' : escape(value);
+    if (role === 'time') varying = '[\\d TZ:.+-]+';
+    else if (role === 'source' && value === line.source) varying = '([!#-~]{1,256})';
+    else if (role === 'line' && start === line.start) varying = '[^"]+';
+    pattern += escape(json.slice(end, start)) + varying;
+    end = start + value.length;
+  }
+  return new RegExp(`${pattern}${escape(json.slice(end))}$`);
+}

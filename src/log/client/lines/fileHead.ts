@@ -1,0 +1,54 @@
+/** What the beginning of a file tells about its JSON. */
+import { timeNames } from './jsonRecord';
+import { isCsvExport } from './tableRows';
+
+/** Records are on `lines` of their own, in an `indented` or `compact` document, or indented and `mixed` with text. */
+export type JsonLayout = 'lines' | 'indented' | 'compact' | 'mixed';
+
+/** What may be copied with a document: its command, a comment or a Markdown fence. */
+const exportStart =
+  /^(?:(?:```|\/\/|#|.{0,200}\baws .{0,200}\blogs ).*[\r\n]+){0,3}\s*[[{][ \t]*[\r\n]/;
+/** A list in one long line, but no answer of the CloudHSM CLI. A shorter document is read like any other line. */
+const compactStart = /^(?=[[{].{32768,}[\r\n]*$)(?!\{"error_code")(?:\{.{0,4096}?": ?)?\[ ?[[{]/;
+const timeLine = new RegExp(String.raw`^[ \t]*"(?:${timeNames})" ?: {0,2}"?\d{4}`, 'im');
+const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|_raw|timeUnixNano)" ?: {0,2}"/m;
+
+export function detectJsonLayout(head: string): JsonLayout {
+  if (isIndentedExport(head)) return 'indented';
+  if (compactStart.test(head)) return 'compact';
+  return !isCsvExport(head) && hasRecordLines(head) ? 'mixed' : 'lines';
+}
+
+/** Whether a text begins as the answer of a search engine or of Loki, whose order the query has chosen. */
+export function isSearchResult(head: string): boolean {
+  const start = head.slice(0, 1024);
+  return /^\s*\{/.test(start) && /"(?:hits"\s*:\s*[[{]|resultType"\s*:\s*"streams")/.test(start);
+}
+
+/** Whether a text begins as indented JSON from CloudWatch Logs, Logs Insights, the journal or another store of logs. */
+function isIndentedExport(head: string): boolean {
+  if (!exportStart.test(head)) return false;
+  if (/"(?:events|logEvents|ingestionTime|@message)"/.test(head)) return true;
+  const hasRecords = isSearchResult(head) || timeLine.test(head) || hasRecordLines(head);
+  // An application may begin its log with a document, and the CloudHSM CLI answers with one.
+  return hasRecords && !/^[^\s[\]{}]|"error_code": ?\d/m.test(head);
+}
+
+/** Whether a text has indented JSON with a message, possibly among other lines, as from `aws logs tail --format json`. */
+function hasRecordLines(head: string): boolean {
+  return recordLine.test(head);
+}
+
+/** Whether a text is JSON or CSV whose records have times of their own, even in a form that is not read. */
+export function hasTimedRecords(head: string): boolean {
+  return (
+    isCsvExport(head) ||
+    timeLine.test(head) ||
+    /"(?:[\w@.]{0,32}(?:time|date)\w{0,32}|ts|@t)" ?: {0,2}"?(?:\d{10}|\d{4}[-/.]\d)/i.test(head)
+  );
+}
+
+/** Among other text, JSON without a message is read line by line, and so is an answer of the CloudHSM CLI. */
+export function isLogRecord(json: string): boolean {
+  return hasRecordLines(json) && !/"error_code": ?\d/.test(json);
+}

@@ -1,0 +1,166 @@
+/** What the members of a JSON record mean. */
+import { parseJsonTree, type JsonNode } from '../../containers/json/jsonTree';
+
+/** The paths of each role, in any case. A path matches the end of a member's own. */
+const memberPaths = {
+  time: '@timestamp timestamp time ts @t asctime date datetime timeMillis epochSecond __REALTIME_TIMESTAMP',
+  level: 'level levelname severity log.level @l',
+  /** Best first: the replicas of a pod have the same container name. */
+  source:
+    '@logStream logStream logStreamName container_id containerId docker_id dockerId pod pod_name podName container container_name containerName hostname _hostname',
+  /** A whole line, at any depth. */
+  line: 'log message @message',
+  /** Beside this, as in rsyslog's records, a `message` is a whole line. */
+  raw: 'rawmsg',
+  logger: 'logger logger_name loggerName log.logger',
+  /** A logger's message, whose facts are often in other members. */
+  message: 'msg event @m @mt renderedMessage',
+  /** Where stores keep a line. Beside a message, these may be part of a request. */
+  body: 'full_message short_message localizedMessage textPayload _raw body body.stringValue text line',
+  error: 'error err errorMessage error_message errorMsg error_msg exception reason',
+  /** These count only if they name the HSM or a known error. */
+  trace:
+    'error.message exception.message stack stack_trace stacktrace error.stack_trace exception.stacktrace exc_info @x',
+  /** Its members count as the record's own. */
+  wrapper: '_source attributes fields result jsonPayload log_processed',
+  ignored: 'highlight _cmdline',
+} as const;
+
+type MemberRole = keyof typeof memberPaths;
+
+const roles = new Map(
+  Object.entries(memberPaths).flatMap(([role, paths]) =>
+    paths.split(' ').map((path) => [path.toLowerCase(), role as MemberRole] as const),
+  ),
+);
+export const timeNames = memberPaths.time.replaceAll(' ', '|');
+const sources = memberPaths.source.toLowerCase().split(' ');
+
+/** A string, number or constant at any depth of a record. */
+export interface RecordMember {
+  readonly name: string;
+  role: MemberRole | undefined;
+  /** With its escapes. */
+  readonly value: string;
+  readonly start: number;
+  readonly isString: boolean;
+  /** Whether it is in an array. */
+  readonly isListed: boolean;
+  /** 0 for the record's own members. */
+  readonly depth: number;
+}
+
+export interface JsonRecord {
+  readonly text: string;
+  readonly members: RecordMember[];
+  /** The elements of its arrays, and the objects that it stores under ids. */
+  readonly nested: JsonRecord[];
+}
+
+/** An id ends in a digit, has two in a row or is hexadecimal. */
+const id = /\d$|\d\d|^[\da-f-]{8,64}$/;
+/** Loki lists a time in nanoseconds and a line. */
+export const lokiEntry = String.raw`\[\s*"\d{19}",\s*"`;
+const lokiStart = new RegExp(`^${lokiEntry}`);
+/** Logs Insights and OpenTelemetry write the members of a record as an array of such objects. */
+export const namedValue = String.raw`\{\s*"(?:field|key)"\s*:\s*"([^"]{0,256})"\s*,\s*"value"`;
+const namedStart = new RegExp(`^${namedValue}`);
+export const timeValue = String.raw`\d{10,19}(?:\.\d{1,9})?(?![\d-])|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[^"]{0,20}`;
+const timeStart = new RegExp(`^(?:${timeValue})`);
+
+/** Parses a record, a document of records, or any part of either. */
+export function parseJsonRecord(json: string): JsonRecord {
+  const textOf = ({ start, end }: JsonNode): string => json.slice(start, end);
+
+  function read(node: JsonNode): JsonRecord {
+    const record: JsonRecord = { text: textOf(node), members: [], nested: [] };
+    const line = node.kind === 'array' && lokiStart.test(record.text) && node.children[1];
+    if (line) add(record, line, 'line', 'body', 0, true);
+    else add(record, node, '', node.kind === 'string' ? undefined : 'wrapper', 0, true);
+    if (record.members.some(({ role }) => role === 'raw'))
+      for (const one of record.members) if (one.role === 'message') one.role = 'line';
+    const isOnlyBrackets = record.members.length === 0 && record.nested.length === 1;
+    return isOnlyBrackets ? (record.nested[0] ?? record) : record;
+  }
+
+  function add(
+    record: JsonRecord,
+    node: JsonNode,
+    name: string,
+    role: MemberRole | undefined,
+    depth: number,
+    isListed = false,
+  ): void {
+    const { kind, start, children } = node;
+    if (role === 'ignored') return;
+    const isString = kind === 'string';
+    if (isString || kind === 'literal')
+      record.members.push({ name, role, value: textOf(node), start, isString, isListed, depth });
+    for (const child of children) {
+      const isLeaf = child.children.length === 0;
+      const own = child.name ?? namedStart.exec(textOf(child))?.[1];
+      if (own === undefined && (child.kind === 'literal' || (isLeaf && children.length === 1)))
+        add(record, child, name, role, depth, true);
+      else if (own === undefined || (!isLeaf && id.test(own))) record.nested.push(read(child));
+      else {
+        const value = child.name === undefined ? (child.children[1] ?? child) : child;
+        const isPath = role === 'body' || role === 'error';
+        const byPath = isPath ? roles.get(`${name}.${own}`.toLowerCase()) : undefined;
+        const isOwn = role === 'wrapper' || role === 'line' || byPath === 'body';
+        add(record, value, own, roles.get(own.toLowerCase()) ?? byPath, isOwn ? depth : depth + 1);
+      }
+    }
+  }
+
+  return read(parseJsonTree(json));
+}
+
+/** The first of the least nested members that have a role and a form. */
+export function findMember(
+  { members }: JsonRecord,
+  role: MemberRole,
+  form: RegExp,
+): RecordMember | undefined {
+  let best: RecordMember | undefined;
+  for (const one of members)
+    if (one.role === role && one.depth < (best?.depth ?? Infinity) && form.test(one.value))
+      best = one;
+  return best;
+}
+
+export function findRecordTime(record: JsonRecord): RecordMember | undefined {
+  return findMember(record, 'time', timeStart);
+}
+
+export function findRecordSource({ members }: JsonRecord): string | undefined {
+  const rank = ({ name }: RecordMember): number => sources.indexOf(name.toLowerCase());
+  return members
+    .filter((one) => one.role === 'source' && one.isString && /^[!-[\]-~]{1,256}$/.test(one.value))
+    .sort((one, other) => rank(one) - rank(other))[0]?.value;
+}
+
+export function isMessage({ role, isString, depth }: RecordMember): boolean {
+  return isString && depth === 0 && (role === 'line' || role === 'message' || role === 'body');
+}
+
+export function findMainMessage({ members }: JsonRecord): RecordMember | undefined {
+  const own = members.filter((one) => isMessage(one) && one.value !== '');
+  return (
+    own.find((one) => one.role === 'line') ?? own.find((one) => one.role === 'message') ?? own[0]
+  );
+}
+
+/** Whether it only holds other records. */
+export function isDocument({ members, nested }: JsonRecord): boolean {
+  if (members.some(({ role = 'source', depth }) => depth === 0 && role !== 'source')) return false;
+  return nested.some((one) => (findMainMessage(one)?.role ?? 'body') !== 'body' || isDocument(one));
+}
+
+/** Whether a container's runtime has written it. A logger may have a member called `log` too. */
+export function isContainerRecord({ members, text }: JsonRecord): boolean {
+  if (!members.some(({ name, isString }) => name === 'log' && isString)) return false;
+  return (
+    /"(?:stream|source)": ?"std|"kubernetes":/.test(text) ||
+    !/"(?:msg|message|level|error)":/.test(text)
+  );
+}

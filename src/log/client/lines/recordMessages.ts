@@ -1,0 +1,181 @@
+/** Chooses the members of a JSON record that are shown. The others may be cookies or tokens, which no mask knows. */
+import { unescapeJson } from '../../containers/json/jsonTree';
+import { announcesSecret, maskSecrets } from '../../text/secrets';
+import { findClientMessage } from '../reference/messages';
+import { hasHsmName, isErrorText } from './errorForms';
+import { matchHeaderTime, stripHeaderTime } from './headerTime';
+import { findMainMessage, findMember, type JsonRecord, type RecordMember } from './jsonRecord';
+import { hasClientMark, looksLikeClientLog } from './looksLikeClientLog';
+
+export interface RecordMessage {
+  readonly member: RecordMember;
+  /** Without escapes. It may have several lines, or be JSON in turn. */
+  text: string;
+  isAboutHsm?: boolean;
+}
+
+/** As words, and as the numbers of pino and of syslog's harmless levels. */
+const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
+/** The values that cannot be secret: an address, and a code or function of PKCS #11. */
+const fact = /^(?:(\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?)|CKR_[A-Z_]+|C_[A-Z][A-Za-z]+)$/;
+/** Most values are ids and names. The text of an error has a space, or is a code or an exception. */
+const prose = /[ \\]|[A-Z]_[A-Z]|xception|rror|::|[Hh]sm|HSM|kcs|KCS/;
+/** Several lines, or a record of the SDK. */
+const ownStructure = /[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
+
+export function findRecordLevel(record: JsonRecord): string | undefined {
+  return findMember(record, 'level', levelValue)?.value;
+}
+
+/** Whether a member is a line whatever the rest of its record says: by its name, or as a failure of the client. */
+export function isLineMember(member: RecordMember): boolean {
+  const { role, name, isString, isListed } = member;
+  // A store's names are in one case. AWS's errors have a `Message` beside their code.
+  return (
+    isString && !isListed && ((role === 'line' && !/[A-Z][a-z]/.test(name)) || isClientText(member))
+  );
+}
+
+export function isClientText({ role, value }: RecordMember): boolean {
+  if (role === 'time' || !prose.test(value)) return false;
+  if (role === 'trace' && findClientMessage(value) !== undefined) return true;
+  if (role !== 'message' && looksLikeClientLog(value)) return true;
+  return (role === 'message' || value.includes('\\')) && hasClientMark(unescapeJson(value));
+}
+
+/** Whether a message is what another logger wrote: a line with a header, a line of a trace, or JSON. */
+export function isForwarded(member: RecordMember | undefined): boolean {
+  return (
+    member !== undefined &&
+    (/^(?:\{|\\t| +at |Caused by: )/.test(member.value) || hasHeader(member))
+  );
+}
+
+function hasHeader({ name, value }: RecordMember): boolean {
+  if (matchHeaderTime(value) === undefined) return false;
+  return /\p{L}{4}/u.test(stripHeaderTime(value)) && !hasSecret(`"${name}": "some text"`);
+}
+
+function hasSecret(text: string): boolean {
+  return maskSecrets(text) !== text || announcesSecret(text);
+}
+
+/**
+ * @param lines its members for which `isLineMember` holds
+ * @param isIndented whether each member has a line of the file, so that any that reads like a log's line is one
+ * @returns in the order of the text
+ */
+export function chooseMessages(
+  record: JsonRecord,
+  lines: ReadonlySet<RecordMember>,
+  isIndented: boolean,
+): readonly RecordMessage[] {
+  const main = findMainMessage(record);
+  const isLogged =
+    main?.role !== 'body' ||
+    (lines.size === 0 && (main.isListed || isForwarded(main) || hasHsmName(main.value)));
+  const lead = isLogged ? main : undefined;
+  const messages: RecordMessage[] = [];
+  for (const member of record.members) {
+    const { name, value, isString } = member;
+    if (!isString || value === '') continue;
+    if (member === lead || lines.has(member) || isFurtherLine(member, lead, isIndented))
+      messages.push({ member, text: unescapeJson(value) });
+    else if (isIndented && isErrorWithName(member))
+      messages.push({ member, text: `"${name}": "${value}"` });
+  }
+  // A known error that has a line of the file keeps a row, and so does its message, for their hovers.
+  const isApart = isIndented && [...lines].some((one) => one !== lead);
+  const joined = isApart ? messages : joinErrors(messages, lead, lines);
+  for (const one of joined) {
+    // Only its name may show that a text is an error.
+    const { name, role, value } = one.member;
+    const isSplit =
+      ownStructure.test(one.text) ||
+      (role === 'error' && value.includes('\\n') && hasSecret(one.text));
+    if (joined === messages && role === 'error' && !isSplit && !lines.has(one.member))
+      one.text = `"${name}": "${value}"`;
+  }
+  addFacts(record, joined, lines.size === 0);
+  return joined;
+}
+
+function isFurtherLine(
+  member: RecordMember,
+  lead: RecordMember | undefined,
+  isIndented: boolean,
+): boolean {
+  const { role, value, depth, isListed } = member;
+  if ((role === 'error' || role === 'message') && isIndented) return true;
+  if (role === 'message') return depth === 0 && hasHsmName(value) && value.includes(' ');
+  if (role === 'error' && depth === 0 && hasHsmName(`${lead?.value} ${value}`)) return true;
+  if (role === 'error')
+    return (depth === 0 && lead?.role === 'message') || findClientMessage(value) !== undefined;
+  if (isListed)
+    return isClientText(member) || ((isIndented || lead === undefined) && hasHeader(member));
+  if (!isIndented || !value.includes(' ')) return false;
+  return role === 'line' || role === 'body' || hasHeader(member);
+}
+
+/** Some values report an error only with their name, as in `"cluster-coverage": "inconsistent"`. */
+function isErrorWithName({ name, role, value }: RecordMember): boolean {
+  if (role !== undefined || !(prose.test(value) || /hsm|kcs|err|fail|-/i.test(name))) return false;
+  const text = ` "${name}": "${value}"`;
+  return looksLikeClientLog(text) || findClientMessage(text) !== undefined;
+}
+
+/** Makes one line of a message and its one-line errors. A text with a secret stays apart, to be masked by itself. */
+function joinErrors(
+  messages: RecordMessage[],
+  lead: RecordMember | undefined,
+  lines: ReadonlySet<RecordMember>,
+): RecordMessage[] {
+  const first = messages.find(({ member }) => member === lead);
+  if (first === undefined || messages.length === 1 || first.text.startsWith('{')) return messages;
+  const others = messages.filter((one) => one !== first);
+  const known = messages.filter((one) => lines.has(one.member));
+  if (known.length > 1 || known[0]?.text.startsWith('{') === true) return messages;
+  if (messages.some(({ text }) => ownStructure.test(text) || hasSecret(text))) return messages;
+  // A failure keeps the place of the member that reports it.
+  const { member } = known[0] ?? [first, ...others].find(({ text }) => hasHsmName(text)) ?? first;
+  const added = others.filter(({ text }) => !first.text.endsWith(text));
+  const isError = (one: RecordMessage): boolean => one.member.role === 'error' || one === known[0];
+  return others.every(isError) ? [{ member, text: appendMembers(first.text, added) }] : messages;
+}
+
+function appendMembers(text: string, added: readonly RecordMessage[]): string {
+  const parts = [text, ...added.map((one) => `${one.member.name}: ${one.text}`)];
+  return added.length === 0 ? text : parts.map((part) => part.trimEnd()).join(' - ');
+}
+
+/**
+ * Completes an error with what its other members say, as in `{"msg":"connect failed","hsm":"10.0.1.10"}`.
+ * @param isUnknown whether no member is a line by itself, so that any may show that the error concerns the HSM
+ */
+function addFacts(record: JsonRecord, messages: RecordMessage[], isUnknown: boolean): void {
+  if (isForwarded(messages[0]?.member)) return;
+  const facts = record.members.filter(({ name, value, depth }) => {
+    const [isFact, address] = (depth === 0 || isUnknown ? fact.exec(value) : null) ?? [];
+    return address === undefined ? isFact : hasHsmName(name);
+  });
+  const isJudgedWhole = isUnknown && messages[0]?.member.role !== 'body';
+  const isAboutHsm = record.members.some(
+    ({ name, role, value }) =>
+      (role === 'logger' || (isJudgedWhole && role !== 'source')) && hasHsmName(`${name} ${value}`),
+  );
+  if (facts.length === 0 && !isAboutHsm) return;
+  const level = findMember(record, 'level', levelValue);
+  if (level !== undefined && messages.length === 0 && isErrorText('', level.value))
+    messages.push({ member: level, text: level.value });
+  const error = messages.find(({ text }) => hasClientMark(text)) ?? messages[0];
+  if (error === undefined || isForwarded(error.member)) return;
+  const texts = isJudgedWhole ? [error.text, record.text] : [error.text];
+  if (!texts.some((text) => isErrorText(text, level?.value))) return;
+  error.isAboutHsm = isAboutHsm;
+  if (hasSecret(error.text) || messages.some(({ text }) => ownStructure.test(text))) return;
+  const added = facts.slice(0, 8).filter(({ value }) => !error.text.includes(value));
+  error.text = appendMembers(
+    error.text,
+    added.map((member) => ({ member, text: member.value })),
+  );
+}
