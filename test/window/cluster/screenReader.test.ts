@@ -151,6 +151,7 @@ describe('what a screen reader is told', () => {
     await startLive();
     await at('#tab-users').click();
     endpoint.faults.add({ kind: 'accessDenied' });
+    endpoint.live.cut();
     await waitForAnnouncement(/do not allow logs:/);
   });
 

@@ -52,6 +52,16 @@ describe('several rows of the tree', () => {
     await until('they are selected', async () => (await selected().count()) === labels.length);
   }
 
+  /** VS Code may still have the text of a stream that an earlier test has opened. */
+  async function selectNewStreams(...names: readonly string[]): Promise<void> {
+    for (const [at, name] of names.entries())
+      endpoint.store.seed(logGroup, name, [
+        { timestamp: eventTimeMs - at, message: loginOf(name) },
+      ]);
+    await showStreams();
+    await select(...names);
+  }
+
   async function openMenu(label: string): Promise<readonly string[]> {
     await (await window().treeRow(label)).click({ button: 'right' });
     const items = window().page.locator('.monaco-menu .action-label:not(.separator)');
@@ -101,23 +111,20 @@ describe('several rows of the tree', () => {
   });
 
   it('open as raw text past those that fail, which one message names', async () => {
-    const last = 'hsm-ccccccccccc';
-    endpoint.store.seed(logGroup, last, [{ timestamp: eventTimeMs - 1, message: loginOf(last) }]);
-    await showStreams();
-    await select(...streams, last);
+    const last = 'hsm-fffffffffff';
+    await selectNewStreams('hsm-ddddddddddd', 'hsm-eeeeeeeeeee', last);
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents', next: 2 });
     await rowMenu(window(), last, 'Open Stream as Raw Text');
-    await window().notification(/hsm-[ab]+, hsm-[ab]+ could not be opened/);
+    await window().notification(/hsm-[de]+, hsm-[de]+ could not be opened/);
     await takePicture(window(), 'open-several');
     await window().line(last);
   });
 
   it('stop opening as raw text on Cancel', async () => {
-    await showStreams();
-    await select(...streams);
+    await selectNewStreams('hsm-ggggggggggg', 'hsm-hhhhhhhhhhh');
     const held = { kind: 'latency', milliseconds: 0, until: new Promise(() => undefined) } as const;
     endpoint.faults.add(held, { operation: 'GetLogEvents', next: 1 });
-    await rowMenu(window(), streams[1], 'Open Stream as Raw Text');
+    await rowMenu(window(), 'hsm-hhhhhhhhhhh', 'Open Stream as Raw Text');
     await window().page.getByRole('button', { name: 'Cancel' }).click();
     await window().openFile('notes.txt');
     assert.deepEqual(await window().tabs(), ['notes.txt']);
