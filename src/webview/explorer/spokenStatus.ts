@@ -41,12 +41,18 @@ export function describeEvents(
   };
 }
 
+/** A note's text without its counts and times. The brief note on gaps keeps its count, which grows only with a new gap. */
+function topicOf({ content, isBrief }: PageNote): string {
+  const text = toPlainText(content);
+  return isBrief ? text : text.replace(/\d[\d,.]*/g, '');
+}
+
 /** Live changes counts and times every few seconds. This chooses what is still worth saying. */
 export class SpokenStatus {
   private lastText = '';
   /** The places of the answers that were given since the user last asked. */
   private readonly answered = new Set<number>();
-  /** The notes that were said, by their text without its numbers. */
+  /** The notes that were said, by topic. */
   private readonly heard = new Map<string, PageNote>();
 
   /** The user has changed the search or the view. */
@@ -81,14 +87,13 @@ export class SpokenStatus {
   /** @param isAnswer whether they follow an answer, which needs all its caveats again */
   private takeNotes(notes: readonly PageNote[], isAnswer: boolean): readonly string[] {
     const current = new Map(
-      notes
-        .filter(({ mayBeCut }) => mayBeCut !== true)
-        .map((note) => [toPlainText(note.content).replace(/\d[\d,.]*/g, ''), note]),
+      notes.filter(({ mayBeCut }) => mayBeCut !== true).map((note) => [topicOf(note), note]),
     );
     // An error or a gap that returns is news. But the note on gaps also vanishes while events are replayed.
     const hasGapNote = [...current.values()].some(({ isBrief }) => isBrief);
     for (const [topic, { isWarning, isBrief }] of this.heard)
-      if (!current.has(topic) && (isBrief ? hasGapNote : isWarning)) this.heard.delete(topic);
+      if (!current.has(topic) && (isAnswer || (isBrief ? hasGapNote : isWarning)))
+        this.heard.delete(topic);
     const added = [...current].filter(
       ([topic, { isAboutLive }]) => !this.heard.has(topic) || (isAnswer && !isAboutLive),
     );

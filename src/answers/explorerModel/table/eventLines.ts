@@ -144,7 +144,7 @@ function buildEventLine(
   const shown = {
     ...line,
     hsms: hasOneHsm ? [] : line.hsms,
-    cells: columns.map((column, at) => `${columnTitle(column)}: ${cells?.[at] ?? ''}`),
+    cells: columns.map((column, at) => (cells?.[at] ? `${columnTitle(column)}: ${cells[at]}` : '')),
   };
   return { ...line, label: formatRowLabel(shown, time, format) };
 }

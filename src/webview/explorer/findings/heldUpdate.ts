@@ -2,7 +2,7 @@ import type { FindingsViewModel } from '../../../answers/explorerModel/findings/
 
 /**
  * Whether an update from Live should wait until the focus leaves the view. Drawing replaces the focused element, so a
- * screen reader would begin an incident's story again with every new event. A new incident, step or warning never waits.
+ * screen reader would begin an incident's story again with every new event. A further incident, step or warning never waits.
  */
 export function shouldHoldUpdate(
   view: HTMLElement,

@@ -41,6 +41,18 @@ describe('the status that a screen reader announces', () => {
     const none = { ...plainNote('None missing'), isBrief: true };
     const said = [[gap], [], [gap], [none], [gap]].map((notes) => takeLive('9 events', ...notes));
     assert.deepEqual(said, ['2 missing.', '', '', 'None missing.', '2 missing.']);
+    assert.equal(
+      takeLive('9 events', { ...warningNote('50 missing'), isBrief: true }),
+      '50 missing.',
+    );
+  });
+
+  it('has a note again if it returns under another search', () => {
+    const note = plainNote('Another stream has 1 matching event.');
+    takeLive('0 events', note);
+    spoken.expectAnswer();
+    takeLive('0 events');
+    assert.equal(takeLive('0 events', note), 'Another stream has 1 matching event.');
   });
 
   it('has an error of Live again if it returns', () => {
