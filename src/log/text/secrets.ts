@@ -268,7 +268,7 @@ export const secretPatterns = {
   ),
   // with password …, if the word has a digit or a symbol other than the punctuation around it
   afterWithPassword: new RegExp(
-    String.raw`(\bwith (?:the )?(?:password|passphrase|pin)[ \t]+)(?!(?:[a-z]{0,64}[:,=([])?CK[RU]_|failed!?(?![^\s"\\])|\*{4}|\\|[=|–—-]+>?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`,
+    String.raw`(\bwith (?:the )?(?:password|passphrase|pin)[ \t]+)(?!(?:[a-z]{0,64}[:,=([])?CK[RU]_[A-Z_]+\b|failed!?(?![^\s"\\])|\*{4}|\\|[=|–—-]+>?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`,
     'gi',
   ),
   // AWS_SESSION_TOKEN=…, "SessionToken": "…", X-Amz-Security-Token: …
@@ -324,7 +324,7 @@ const nameInText = new RegExp(String.raw`${name}[\s:=]`, 'i');
 
 /** A quoted error can begin like a setting: `credentials: login failed: …`, `SecretKey 0x1c not found`. */
 const errorAfterName =
-  /^[\w.-]+(?:: \S+ .*\bCKR_|(?<!password|passphrase|pwd|pin): .*\b(?:fail(?:ed|ure)|error|cannot|unable|incorrect|invalid|not)\b| 0x[\da-f]{1,16} )/i;
+  /^[\w.-]+(?:: \S+ .*\bCKR_|(?<!pass(?:word|phrase|wd)?|ps?wd|pin)(?:: .*\b(?:fail(?:ed|ure)|error|cannot|unable|incorrect|invalid|not)\b| 0x[\da-f]{1,16} ))/i;
 const secretsInErrors = secrets.filter(
   (one) => one !== secretPatterns.configurationLine && one !== secretPatterns.settingWithoutEquals,
 );

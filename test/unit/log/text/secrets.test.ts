@@ -157,6 +157,8 @@ describe('a quoted string', () => {
       ['credentials: hunter22 is incorrect', 'credentials: **** is incorrect'],
       ['SecretKey 0x00000000001c0a12 not found'],
       ['password: this is not hunter22', 'password: ****'],
+      ['passwd: my hunter22 is not it', 'passwd: ****'],
+      ['with password cku_hunter22', 'with password ****'],
     ])
       assert.equal(maskSecrets(`level=error err="${text}"`), `level=error err="${expected}"`);
   });
