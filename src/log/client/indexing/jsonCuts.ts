@@ -1,7 +1,14 @@
 /** Cuts JSON into records, which then take the way of lines. It may begin anywhere in a document, as for a hover. */
 import { findJsonValueEnd } from '../../containers/json/jsonCutter';
 import { isLogRecord, type JsonLayout } from '../lines/fileHead';
-import { isDocument, lokiEntry, namedValue, parseJsonRecord } from '../lines/jsonRecord';
+import {
+  findMainMessage,
+  isDocument,
+  lokiEntry,
+  namedValue,
+  parseJsonRecord,
+  quotedText,
+} from '../lines/jsonRecord';
 
 /** The ranges of records, and of the lines of other text between them. */
 export interface Cuts {
@@ -17,15 +24,21 @@ export const maxRecordBytes = 1 << 18;
 const string = String.raw`"[^"\\\n]*(?:\\.[^"\\\n]*)*"`;
 const literal = String.raw`(?:-?\d[\d.eE+-]*|true|false|null)`;
 const leaves = String.raw`${string}|${literal}|\[(?:\s*(?:${string}|${literal})(?:,|(?=\s*\]))){0,256}\s*\]`;
+/** `value` must not match a leaf: each member that matches in two ways would double the time of a failed match. */
 const objectOf = (value: string): string =>
   String.raw`\{(?:\s*${string} ?: *(?:${leaves}|${value}),?){0,256}\s*\}`;
 /** Most records are whole, shallow, and have no list of other records. */
-const simpleRecord = new RegExp(objectOf(objectOf(objectOf(objectOf('null')))), 'y');
+const simpleRecord = new RegExp(objectOf(objectOf(objectOf(objectOf('(?!)')))), 'y');
 const separator = /[\s,]{1,64}(?=\{\r?\n)/y;
+/** A failed answer of the CloudHSM CLI between records, which is read line by line. */
+const cliAnswer = new RegExp(
+  String.raw`\{\r?\n  "error_code": [1-9]\d*,\s+"data": ${string}\r?\n\}`,
+  'y',
+);
 const recordStart = new RegExp(String.raw`\{|${lokiEntry}|\[\s*${namedValue}`, 'y');
 /** A string or a member outside any record, up to a bracket. */
 const looseMember = new RegExp(String.raw`${string}?(?: ?: *(?:${string}?|${literal})?)?`, 'y');
-const jsonLine = String.raw`[ \t[\]{},]*(?:"|(?:${literal},?)?\r?(?:\n|$))`;
+const jsonLine = String.raw`[ \t[\]{},]*(?:(?!${quotedText})"|(?:${literal},?)?\r?(?:\n|$))`;
 const jsonLineStart = new RegExp(jsonLine, 'y');
 const otherLine = new RegExp(String.raw`\n(?:(?!${jsonLine})|(?=[[{])(?<=:\s{1,8}))`);
 
@@ -46,6 +59,8 @@ export function cutJson(
   mayWait: boolean,
 ): Cuts {
   const cuts: Cuts = { starts: [], ends: [], length: 0 };
+  /** Whether the current line of an indented document has had the name of a member. */
+  let isAfterName = false;
   const cut = (start: number, end: number): number => {
     cuts.starts.push(start);
     cuts.ends.push(end);
@@ -75,21 +90,31 @@ export function cutJson(
       letter === '"' ? findMatchEnd(looseMember, text, at) : findRecordEnd(text, at, mayWait);
     if (end === undefined || (mayWait && letter === '"' && end + 1 >= text.length))
       return undefined;
-    // A member's value on one line is no line of a log, which could be shown whole.
-    const isValue = layout === 'indented' && cuts.ends.at(-1) === at && text[at - 1] !== '}';
-    const isCut = end > at + 2 && (!isValue || text.slice(at, end).includes('\n'));
+    isAfterName ||= letter === '"' && layout === 'indented';
+    const isValue = isAfterName && letter !== '"';
+    const isCut = end > at + 2 && !(isValue && wouldStayWhole(text.slice(at, end)));
     return isCut ? cut(at, end) : Math.max(at + 1, letter === '"' ? end : 0);
   }
 
+  let answerEnd = 0;
   for (let at: number | undefined = 0; at !== undefined;) {
     cuts.length = at;
     if (at === text.length) break;
     const isLineStart: boolean = at === 0 ? beginsLine : text[at - 1] === '\n';
+    if (isLineStart) isAfterName = false;
+    answerEnd = Math.max(answerEnd, findMatchEnd(cliAnswer, text, at));
     const isText: boolean =
-      layout === 'mixed' || (isLineStart && findMatchEnd(jsonLineStart, text, at) < 0);
+      layout === 'mixed' ||
+      at < answerEnd ||
+      (isLineStart && findMatchEnd(jsonLineStart, text, at) < 0);
     at = isText ? cutLine(at) : cutValue(at);
   }
   return cuts;
+}
+
+/** JSON on one line may be shown with all its members. That suits a line of a log, but not the value of a member. */
+function wouldStayWhole(json: string): boolean {
+  return !json.includes('\n') && findMainMessage(parseJsonRecord(json))?.role !== 'line';
 }
 
 /** @returns `start` if the bracket opens a document or a list of records; undefined if more text is needed */

@@ -11,7 +11,7 @@ const exportStart =
 /** A list in one long line, but no answer of the CloudHSM CLI. A shorter document is read like any other line. */
 const compactStart = /^(?=[[{].{32768,}[\r\n]*$)(?!\{"error_code")(?:\{.{0,4096}?": ?)?\[ ?[[{]/;
 const timeLine = new RegExp(String.raw`^[ \t]*"(?:${timeNames})" ?: {0,2}"?\d{4}`, 'im');
-const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|_raw|timeUnixNano)" ?: {0,2}"/m;
+const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|event|@mt?|_raw|timeUnixNano)" ?: {0,2}"/m;
 
 export function detectJsonLayout(head: string): JsonLayout {
   if (isIndentedExport(head)) return 'indented';

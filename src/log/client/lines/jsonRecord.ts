@@ -65,6 +65,8 @@ const lokiStart = new RegExp(`^${lokiEntry}`);
 /** Logs Insights and OpenTelemetry write the members of a record as an array of such objects. */
 export const namedValue = String.raw`\{\s*"(?:field|key)"\s*:\s*"([^"]{0,256})"\s*,\s*"value"`;
 const namedStart = new RegExp(`^${namedValue}`);
+/** A line of text can begin with a quoted string too, as in `"GET /" failed`. */
+export const quotedText = String.raw`"[^"\\\n]*"\]? +[^\s:,\]}]`;
 export const timeValue = String.raw`\d{10,19}(?:\.\d{1,9})?(?![\d-])|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[^"]{0,20}`;
 const timeStart = new RegExp(`^(?:${timeValue})`);
 

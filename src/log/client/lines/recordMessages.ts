@@ -11,6 +11,8 @@ export interface RecordMessage {
   readonly member: RecordMember;
   /** Without escapes. It may have several lines, or be JSON in turn. */
   text: string;
+  /** Whether the text is the whole member instead, with its name and its escapes. */
+  isNamed?: boolean;
   isAboutHsm?: boolean;
 }
 
@@ -77,44 +79,55 @@ export function chooseMessages(
   const lead = isLogged ? main : undefined;
   const messages: RecordMessage[] = [];
   for (const member of record.members) {
-    const { name, value, isString } = member;
+    const { value, isString } = member;
     if (!isString || value === '') continue;
-    if (member === lead || lines.has(member) || isFurtherLine(member, lead, isIndented))
+    if (
+      member === lead ||
+      lines.has(member) ||
+      isFurtherLine(member, lead, isIndented, lines.size === 0)
+    )
       messages.push({ member, text: unescapeJson(value) });
-    else if (isIndented && isErrorWithName(member))
-      messages.push({ member, text: `"${name}": "${value}"` });
+    else if (isIndented ? isErrorWithName(member) : lines.size === 0 && isKnownError(member))
+      messages.push(withName(member));
   }
-  // A known error that has a line of the file keeps a row, and so does its message, for their hovers.
-  const isApart = isIndented && [...lines].some((one) => one !== lead);
+  // In indented JSON, a known error keeps its own row, so that its line of the file has a hover.
+  const isApart =
+    isIndented &&
+    messages.some(({ member }) => member !== lead && (lines.has(member) || isKnownError(member)));
   const joined = isApart ? messages : joinErrors(messages, lead, lines);
-  for (const one of joined) {
-    // Only its name may show that a text is an error.
-    const { name, role, value } = one.member;
-    const isSplit =
-      ownStructure.test(one.text) ||
-      (role === 'error' && value.includes('\\n') && hasSecret(one.text));
-    if (joined === messages && role === 'error' && !isSplit && !lines.has(one.member))
-      one.text = `"${name}": "${value}"`;
-  }
+  if (joined === messages) nameErrors(messages, lines, isIndented);
   addFacts(record, joined, lines.size === 0);
   return joined;
 }
 
+/**
+ * Whether a member is shown beside the main message.
+ * @param isUnknown whether no member is a line by itself, so that the error may be all that tells what happened
+ */
 function isFurtherLine(
   member: RecordMember,
   lead: RecordMember | undefined,
   isIndented: boolean,
+  isUnknown: boolean,
 ): boolean {
   const { role, value, depth, isListed } = member;
-  if ((role === 'error' || role === 'message') && isIndented) return true;
-  if (role === 'message') return depth === 0 && hasHsmName(value) && value.includes(' ');
-  if (role === 'error' && depth === 0 && hasHsmName(`${lead?.value} ${value}`)) return true;
-  if (role === 'error')
-    return (depth === 0 && lead?.role === 'message') || findClientMessage(value) !== undefined;
+  const hasWords = /^[^" ]* /.test(value);
+  if (role === 'message')
+    return isIndented ? hasWords || depth > 0 : depth === 0 && hasWords && hasHsmName(value);
+  if (role === 'error') {
+    if ((isIndented && !isListed) || findClientMessage(value) !== undefined) return true;
+    return (
+      depth === 0 && (hasHsmName(value) || (isUnknown && !isListed && lead?.role === 'message'))
+    );
+  }
   if (isListed)
     return isClientText(member) || ((isIndented || lead === undefined) && hasHeader(member));
-  if (!isIndented || !value.includes(' ')) return false;
-  return role === 'line' || role === 'body' || hasHeader(member);
+  return isIndented && hasWords && (role === 'line' || role === 'body' || hasHeader(member));
+}
+
+/** Whether a member has one of the client's known messages, although it may not name the HSM. */
+export function isKnownError({ value }: RecordMember): boolean {
+  return value.includes(' ') && !value.startsWith('{') && findClientMessage(value) !== undefined;
 }
 
 /** Some values report an error only with their name, as in `"cluster-coverage": "inconsistent"`. */
@@ -124,6 +137,29 @@ function isErrorWithName({ name, role, value }: RecordMember): boolean {
   return looksLikeClientLog(text) || findClientMessage(text) !== undefined;
 }
 
+function withName(member: RecordMember): RecordMessage {
+  const { name, value } = member;
+  if (name === '') return { member, text: unescapeJson(value) };
+  return { member, text: `"${name}": "${value}"`, isNamed: true };
+}
+
+/** Puts its member's name before each one-line error, because nothing else may show that the text is an error. */
+function nameErrors(
+  messages: RecordMessage[],
+  lines: ReadonlySet<RecordMember>,
+  isIndented: boolean,
+): void {
+  for (const [at, one] of messages.entries()) {
+    const { role, value } = one.member;
+    if (role !== 'error' || lines.has(one.member) || ownStructure.test(one.text)) continue;
+    const mayHaveSecret =
+      (!isIndented && value.startsWith('{')) ||
+      (value.includes('\\n') && hasSecret(one.text)) ||
+      announcesSecret(messages[at - 1]?.text ?? '');
+    if (!mayHaveSecret) messages[at] = withName(one.member);
+  }
+}
+
 /** Makes one line of a message and its one-line errors. A text with a secret stays apart, to be masked by itself. */
 function joinErrors(
   messages: RecordMessage[],
@@ -131,13 +167,16 @@ function joinErrors(
   lines: ReadonlySet<RecordMember>,
 ): RecordMessage[] {
   const first = messages.find(({ member }) => member === lead);
-  if (first === undefined || messages.length === 1 || first.text.startsWith('{')) return messages;
+  if (first === undefined || messages.length === 1) return messages;
   const others = messages.filter((one) => one !== first);
   const known = messages.filter((one) => lines.has(one.member));
-  if (known.length > 1 || known[0]?.text.startsWith('{') === true) return messages;
+  if (known.length > 1 || messages.some(({ text }) => text.startsWith('{'))) return messages;
   if (messages.some(({ text }) => ownStructure.test(text) || hasSecret(text))) return messages;
   // A failure keeps the place of the member that reports it.
-  const { member } = known[0] ?? [first, ...others].find(({ text }) => hasHsmName(text)) ?? first;
+  const { member } =
+    known.find((one) => one !== first || isClientText(one.member)) ??
+    [first, ...others].find(({ text }) => hasHsmName(text)) ??
+    first;
   const added = others.filter(({ text }) => !first.text.endsWith(text));
   const isError = (one: RecordMessage): boolean => one.member.role === 'error' || one === known[0];
   return others.every(isError) ? [{ member, text: appendMembers(first.text, added) }] : messages;
@@ -159,12 +198,21 @@ function addFacts(record: JsonRecord, messages: RecordMessage[], isUnknown: bool
     return address === undefined ? isFact : hasHsmName(name);
   });
   const isJudgedWhole = isUnknown && messages[0]?.member.role !== 'body';
-  const isAboutHsm = record.members.some(
-    ({ name, role, value }) =>
-      (role === 'logger' || (isJudgedWhole && role !== 'source')) && hasHsmName(`${name} ${value}`),
+  // The message of a nested exception belongs to the error, and so does the name of the logger.
+  const isJudged = ({ role, depth }: RecordMember): boolean =>
+    role === 'logger' || (role === 'line' && depth > 0) || (isJudgedWhole && role !== 'source');
+  const parts = isJudgedWhole && messages.length > 0 ? [record, ...record.nested] : [record];
+  const isAboutHsm = parts.some(({ members }) =>
+    members.some((one) => isJudged(one) && hasHsmName(`${one.name} ${one.value}`)),
   );
   if (facts.length === 0 && !isAboutHsm) return;
-  const level = findMember(record, 'level', levelValue);
+  // Without a known name for the message, that of the level may be unknown too.
+  const level =
+    findMember(record, 'level', levelValue) ??
+    record.members.find(
+      ({ value, depth }) =>
+        messages.length === 0 && depth === 0 && /^(?:error|fatal)$/i.test(value),
+    );
   if (level !== undefined && messages.length === 0 && isErrorText('', level.value))
     messages.push({ member: level, text: level.value });
   const error = messages.find(({ text }) => hasClientMark(text)) ?? messages[0];

@@ -17,6 +17,7 @@ import {
   isMessage,
   lokiEntry,
   parseJsonRecord,
+  quotedText,
   type JsonRecord,
   type RecordMember,
 } from './jsonRecord';
@@ -26,6 +27,7 @@ import {
   findRecordLevel,
   isClientText,
   isForwarded,
+  isKnownError,
   isLineMember,
 } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
@@ -55,16 +57,19 @@ export interface WrappedRecord extends PrintedRecord {
   isPaired?: boolean;
   /** Whether its record has a copy of some line, which is left out. */
   hasCopy?: boolean;
+  /** For the first line of a record: how far before `start` a copy begins that is left out. */
+  copyDistance?: number;
 }
 
 /** A JSON record, or one member of an indented JSON document. */
 const jsonStart = new RegExp(String.raw`^[\s[,]*(?:\{\s*)?"[^"]{1,64}"\s*:|^${lokiEntry}`);
+const memberStart = new RegExp(`^(?!${quotedText})"`);
 /** What a runtime puts after its time: nothing, a stream, or a host and a program. */
 const runtimePrefix = /^(?:[a-zA-Z]*[^\sa-zA-Z]\S*|(?![A-Z][a-z]+ )\S+ +\S*[:|])?$/;
 const levelWord = /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=/;
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
 const ownLevel =
-  /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE)\b|^(?:\s|Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
+  /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s|Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
 const header =
   /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
 
@@ -77,7 +82,7 @@ export function unwrapRecords(
   layout: JsonLayout = 'lines',
 ): readonly WrappedRecord[] {
   const plain = withoutDecoration(line.endsWith('\r') ? line.slice(0, -1) : line);
-  const isMember = (layout === 'indented' || layout === 'compact') && plain.startsWith('"');
+  const isMember = (layout === 'indented' || layout === 'compact') && memberStart.test(plain);
   if (isMember || isIndentedRecord(plain, layout)) {
     const records = unwrapJson(parseJsonRecord(plain), layout);
     const lines = countLines(
@@ -117,7 +122,10 @@ function unwrapLine(line: string, isInDocument: boolean): readonly WrappedRecord
   const isList =
     isDocument(record) ||
     (record.nested.length > 0 && !findMainMessage(record) && isSearchResult(line));
-  if ((isList || !isAnswerJson(line)) && (isInDocument || isMember || isList || hasLines(record))) {
+  // An answer of the CloudHSM CLI stays whole. It has no members but its code and its data.
+  const hasMore = isInDocument && record.members.filter(({ depth }) => depth === 0).length > 2;
+  const isAnswer = !isList && !hasMore && isAnswerJson(line);
+  if (!isAnswer && (isInDocument || isMember || isList || hasLines(record))) {
     const records = unwrapJson(record, 'lines');
     if (records.length > 0 || isInDocument || isList || record.members.some(isLineMember))
       return records;
@@ -154,6 +162,7 @@ function splitMessage(
   for (const one of records) {
     one.start = start;
     one.end = end;
+    one.copyDistance = 0;
   }
   return records;
 }
@@ -162,19 +171,22 @@ function splitMessage(
 function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): WrappedRecord[] {
   const isIndented = layout === 'indented' || layout === 'mixed';
   const lines = new Set(record.members.filter(isLineMember));
-  const isSkipped = isPart && !isIndented && lines.size === 0 && !record.members.some(isClientText);
+  const isSkipped =
+    isPart &&
+    !isIndented &&
+    lines.size === 0 &&
+    !record.members.some((one) => isClientText(one) || isKnownError(one));
   const hasEvidentLine = [...lines].some(
     ({ role, value }) => role === 'line' || looksLikeClientLog(value),
   );
   const level = findRecordLevel(record);
   const members = (isSkipped ? [] : chooseMessages(record, lines, isIndented)).map(
-    ({ member, text, isAboutHsm }, at) => {
-      const { start, value, role, isListed } = member;
-      const isHidden =
-        role === 'body' &&
-        (isListed || !isIndented || !value.includes(' ')) &&
-        !isClientText(member);
-      const records = splitMessage(text, start, start + value.length, isHidden);
+    ({ member, text, isNamed = false, isAboutHsm }, at) => {
+      const { start, value, role } = member;
+      // JSON in another member may be a request, with its cookies.
+      const mayBeRequest =
+        role !== 'line' && !isNamed && text.includes('{') && !isClientText(member);
+      const records = splitMessage(text, start, start + value.length, mayBeRequest);
       const [first] = records;
       if (first === undefined) return records;
       first.isPaired ||= isMessage(member) || role === 'error';
@@ -190,6 +202,7 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     copies === undefined
       ? [...(members[0] ?? [])]
       : members.flat().filter((one) => !copies.has(one));
+  if (own[0] !== undefined) own[0].copyDistance = own[0].start - (members[0]?.[0] ?? own[0]).start;
   const hasOwn = isPart || own.length > 0;
   const nested = record.nested
     .map((one) => unwrapJson(one, layout, hasOwn))
@@ -253,7 +266,8 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
     !isContainer &&
     !record.members.some(isClientText) &&
     !isForwarded(findMainMessage(record));
-  const isWhole = isUnknown || isAnswerJson(json) || !hasLines(record);
+  const hasOtherText = !isContainer && record.members.some(({ name }) => name === '');
+  const isWhole = isUnknown || hasOtherText || isAnswerJson(json) || !hasLines(record);
   if ((isWhole && cell === undefined) || looksLikeClientLog(prefix) || isErrorText(prefix))
     return undefined;
   const records = isWhole

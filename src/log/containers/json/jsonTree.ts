@@ -28,6 +28,10 @@ export function parseJsonTree(text: string): JsonNode {
     name = undefined;
     return node;
   };
+  const close = (end: number): void => {
+    const closed = open.length > 1 ? open.pop() : undefined;
+    if (closed !== undefined) closed.end = end;
+  };
   for (let at = 0; at < text.length; at++) {
     if (text.charCodeAt(at) <= 0x20) continue;
     const letter = text[at];
@@ -41,10 +45,17 @@ export function parseJsonTree(text: string): JsonNode {
       // A string that is cut off ends with the first quote of the next record.
       if (next !== ':' && next !== ',' && text[at] === '"' && hasAt(nameRest, text, at + 1)) at--;
     } else if (letter === '{' || letter === '[') {
+      // An object in place of a name begins the next record: this one was cut off.
+      while (
+        letter === '{' &&
+        name === undefined &&
+        open.length > 1 &&
+        open.at(-1)?.kind === 'object'
+      )
+        close(at);
       open.push(add(letter === '{' ? 'object' : 'array', at, text.length));
     } else if (letter === '}' || letter === ']') {
-      const closed = open.length > 1 ? open.pop() : undefined;
-      if (closed !== undefined) closed.end = at + 1;
+      close(at + 1);
     } else if (letter !== ',' && letter !== ':' && hasAt(literal, text, at + 1)) {
       at = add('literal', at, literal.lastIndex).end - 1;
     }

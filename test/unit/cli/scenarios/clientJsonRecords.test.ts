@@ -1,0 +1,117 @@
+import assert from 'node:assert/strict';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { jsonLayouts, lineShapes, recordShapes } from '../../../fixtures/shippedLogs';
+
+const time = '2026-03-02T09:01:00.000Z';
+const timeMs = Date.parse(time);
+const message = 'C_Sign failed: CKR_DEVICE_ERROR';
+const failed = { time, level: 'error', message };
+const indent = (value: object): string => JSON.stringify(value, undefined, 2);
+
+function read(text: string) {
+  const log = atOnce(indexClientLog(text));
+  return {
+    counts: log.failures.map(({ count }) => count),
+    first: log.failures[0]?.first,
+    texts: Array.from(log.kinds, (_, row) => log.text(row)),
+  };
+}
+
+function layOut(records: readonly object[]): string[] {
+  return Object.values(jsonLayouts).map((layout) => layout(records));
+}
+
+describe('a failure in a JSON record', () => {
+  const detail = 'Incorrect authentication credentials.';
+  for (const [where, members] of Object.entries({
+    'in a nested exception': { message: 'No luck', thrown: { message: 'the HSM is gone' } },
+    'in a list of exceptions': { event: 'No luck', exception: [{ value: 'the HSM is gone' }] },
+    'in an unknown member': { msg: 'Cannot log in', detail },
+    'in a group of members': { msg: 'Cannot log in', step1: { err: detail } },
+  })) {
+    it(`is found in every layout if its cause is ${where}`, () => {
+      const record = { time, level: 'error', ...members };
+      const lines = [0, 1].map(() => ({ timeMs, text: JSON.stringify(record) }));
+      for (const text of [
+        ...layOut([record, record]),
+        lineShapes.CRI(lines),
+        recordShapes.Loki(lines),
+      ])
+        assert.deepEqual(read(text).counts, [2], text);
+    });
+  }
+
+  it('is found if only its time has a known name', () => {
+    assert.deepEqual(read(indent({ time, kind: 'error', what: 'HSM is gone' })).counts, [1]);
+  });
+
+  it('is found by its own level, although a shipper has added another', () => {
+    const record = { time, log: `${time} [error] HSM is gone`, severity: 'INFO' };
+    for (const text of layOut([record])) assert.deepEqual(read(text).counts, [1]);
+  });
+
+  it('is on the line of the member that reports it', () => {
+    for (const error of [detail, 'the HSM is gone'])
+      assert.equal(read(indent({ level: 'error', error, time, message: 'No luck' })).first?.at, 2);
+  });
+
+  it('has the time of its record among other text', () => {
+    for (const name of ['@mt', 'event'])
+      assert.equal(
+        read(`Starting\n${indent({ [name]: message, time })}`).first?.line.timeMs,
+        timeMs,
+      );
+  });
+
+  it('is counted after a record that is cut off on the same line', () => {
+    const line = JSON.stringify(failed);
+    assert.deepEqual(read(`${line.slice(0, -1)},${line}`).counts, [2]);
+  });
+
+  it('is found beside many nested members that are null', () => {
+    const nulls = Object.fromEntries(Array.from({ length: 60 }, (_, at) => [`n${at}`, null]));
+    const record = { ...failed, a: { b: { c: { ...nulls, d: {} } } } };
+    assert.deepEqual(read(indent([record])).counts, [1]);
+  });
+});
+
+describe('a failure beside JSON records', () => {
+  const document = indent({ events: [{ time, message: 'Started' }] });
+  for (const [where, text] of Object.entries({
+    'in a line that begins with a quote': `${document}\n"GET /" ${message}\n`,
+    'in an answer of the CloudHSM CLI': `${document}\n${indent({ error_code: 1, data: 'No luck' })}\n`,
+    'between two objects of a line': `${time} stdout F {"message":"Started"} ${message} {"a":1}`,
+  })) {
+    it(`is found ${where}`, () => {
+      assert.deepEqual(read(text).counts, [1]);
+    });
+  }
+});
+
+describe('a cookie in a JSON record', () => {
+  const request = JSON.stringify({ path: '/hsm/sign', agent: 'a b', cookie: 'hunter2' });
+  const many = Array<object>(600).fill(failed);
+  for (const [where, texts] of Object.entries({
+    'the body of a request': layOut([{ ...failed, req: { body: request } }]),
+    'an event': layOut([{ ...failed, event: request }]),
+    'an error beside the message': [request, 'Refused\nCookie: hunter2', ['hunter2']].map((error) =>
+      JSON.stringify({ ...failed, message: 'HSM call failed', error }),
+    ),
+    'JSON in a message of a document': [JSON.stringify([failed, { time, msg: request }])],
+    'a list beside the records': [
+      `{\n "events": [\n${indent(failed)}\n ],\n "all": [${request}]\n}`,
+    ],
+    'an object like an answer': [
+      JSON.stringify([...many, { error_code: 1, data: 'x', cookie: 'hunter2' }]),
+    ],
+  })) {
+    it(`is not shown from ${where}`, () => {
+      for (const text of texts) {
+        const shown = read(text).texts.join('\n');
+        assert.match(shown, /failed/);
+        assert.doesNotMatch(shown, /hunter2/);
+      }
+    });
+  }
+});
