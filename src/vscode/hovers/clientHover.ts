@@ -3,8 +3,8 @@ import { findRowAt, type ClientLog } from '../../log/client/clientLog';
 import { describeClientRow } from '../../log/client/describeClientRow';
 import { maxErrorRows } from '../../log/client/errorRows';
 import { indexClientLog } from '../../log/client/indexing/clientIndex';
+import { unwrapFileLine } from '../../log/client/indexing/documentRecords';
 import { isLineFragment } from '../../log/client/lines/lineFragments';
-import { unwrapRecords } from '../../log/client/lines/wrappedRecords';
 import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { withoutColours } from '../../log/text/printable';
 import { renderHover } from './hoverMarkdown';
@@ -32,9 +32,11 @@ export class ClientHover implements vscode.HoverProvider {
     const log = own === undefined ? await inSlices(indexClientLog(text), hostSlicing) : indexed;
     const from = own === undefined ? at : around;
     const lineOf = (row: number): number => from + log.lineNumber(row) - 1;
-    const records = unwrapRecords(text);
+    const records = unwrapFileLine(text, this.logs?.readHead(document) ?? text);
     const column = withoutColours(text.slice(0, character)).length;
-    const start = (records.findLast((one) => one.start <= column) ?? records[0])?.start;
+    const start = (
+      records.findLast((one) => one.start - (one.copyDistance ?? 0) <= column) ?? records[0]
+    )?.start;
     // Lines inside one JSON string share its columns. Use the last one that has an explanation.
     for (const [part, record] of [...records.entries()].reverse()) {
       const row = record.start === start ? findRowAt(log, own ?? 1, part) : undefined;

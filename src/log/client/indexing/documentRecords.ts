@@ -2,6 +2,8 @@ import { ByteText } from '../../syntax/byteText';
 import { countLines } from '../../text/countLines';
 import { hashSourceName, sourceKeyOfThread } from '../lines/lineSource';
 import { readLineStamp, toRowTimeMs } from '../lines/lineTimes';
+import { detectJsonLayout } from '../lines/fileHead';
+import { unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 import { PlainRecords } from './plainRecords';
 import { cutJson } from './jsonCuts';
 import type { LineMatchers, MatchedLines } from './lineMatcher';
@@ -79,4 +81,17 @@ export class DocumentRecords {
       last.line = firstLine + line;
     }
   }
+}
+
+/** The records in a line of a file, numbered as its rows are, even if the line is a whole document. */
+export function unwrapFileLine(line: string, head: string): readonly WrappedRecord[] {
+  if (detectJsonLayout(head.slice(0, 1 << 16)) !== 'compact') return unwrapRecords(line);
+  const { starts, ends } = cutJson(line, 'compact', true, false);
+  return starts.flatMap((from, at) =>
+    unwrapRecords(line.slice(from, ends[at]), 'compact').map((one) => ({
+      ...one,
+      start: from + one.start,
+      end: from + one.end,
+    })),
+  );
 }

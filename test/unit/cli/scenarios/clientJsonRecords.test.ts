@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
+import { unwrapFileLine } from '../../../../src/log/client/indexing/documentRecords';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { jsonLayouts, lineShapes, recordShapes } from '../../../fixtures/shippedLogs';
 
@@ -114,4 +115,22 @@ describe('a cookie in a JSON record', () => {
       }
     });
   }
+});
+
+describe('the records of a line, for a hover', () => {
+  it('are the rows of a long document', () => {
+    const text = JSON.stringify([{ error_code: 1, data: 'x' }, ...Array<object>(600).fill(failed)]);
+    assert.deepEqual(
+      unwrapFileLine(text, text).map(({ start, end }) => text.slice(start, end)),
+      read(text).texts,
+    );
+  });
+
+  it('reach back to a copy that is left out', () => {
+    const text = JSON.stringify({
+      err: { message, stack: `Error: ${message}\n    at a (a.js:1:2)` },
+    });
+    const { start, copyDistance = 0 } = unwrapFileLine(text, text)[0]!;
+    assert.equal(start - copyDistance, text.indexOf(message));
+  });
 });
