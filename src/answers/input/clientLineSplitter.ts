@@ -66,6 +66,7 @@ export class ClientLineSplitter {
     const stream: ClientStream = getOrAdd(this.streams, name, () => ({
       file: { path: `${cluster.logGroup}:${name}`, hasLocations: false },
       reader: new ClientReader('', 0, this.matchers, {
+        layout: 'mixed',
         eventTimeMs: (line) => stream.lines.times[line - stream.lines.first],
       }),
       time: NaN,

@@ -26,6 +26,8 @@ export interface ClientLogOrigin {
   readonly eventTimeMs?: ((line: number) => number | undefined) | undefined;
   /** See `ClientFileForm`. */
   readonly isInOrder?: boolean;
+  /** For a log whose beginning is not at hand. */
+  readonly layout?: 'mixed';
 }
 
 /**
@@ -52,9 +54,10 @@ export class ClientReader {
     head: string,
     private offset = 0,
     private readonly matchers = new LineMatchers(),
-    { eventTimeMs, isInOrder = eventTimeMs !== undefined }: ClientLogOrigin = {},
+    { eventTimeMs, layout, isInOrder = eventTimeMs !== undefined }: ClientLogOrigin = {},
   ) {
-    this.form = { ...detectClientFileForm(head), isInOrder };
+    const form = detectClientFileForm(head);
+    this.form = { ...form, isInOrder, layout: layout ?? form.layout };
     this.eventTimeMs = eventTimeMs;
     this.lineEnd = this.form.lineEnd.charCodeAt(0);
     this.decoder = new LineDecoder(this.form);

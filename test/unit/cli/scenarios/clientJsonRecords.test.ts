@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
+import { ClientBatch } from '../../../../src/answers/input/clientBatch';
+import { ClientLineSplitter } from '../../../../src/answers/input/clientLineSplitter';
 import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { unwrapFileLine } from '../../../../src/log/client/indexing/documentRecords';
 import { atOnce } from '../../../../src/log/collections/slices';
+import type { StreamEvent } from '../../../../src/sources/fetch/streamMerge';
 import { jsonLayouts, lineShapes, recordShapes } from '../../../fixtures/shippedLogs';
 
 const time = '2026-03-02T09:01:00.000Z';
@@ -132,5 +135,23 @@ describe('the records of a line, for a hover', () => {
     });
     const { start, copyDistance = 0 } = unwrapFileLine(text, text)[0]!;
     assert.equal(start - copyDistance, text.indexOf(message));
+  });
+});
+
+describe('a fetched event with indented JSON', () => {
+  it('is read as one record', () => {
+    const entry = {
+      stream: { name: 'web', cluster: { logGroup: 'shop' } },
+      event: {
+        timestamp: timeMs,
+        message: indent({ ...failed, error: message, cookie: 'hunter2' }),
+      },
+    } as StreamEvent;
+    const [batch] = new ClientLineSplitter().split([entry, entry]);
+    assert.ok(batch instanceof ClientBatch);
+    assert.deepEqual(
+      Array.from(batch.piece.kinds, (_, row) => batch.piece.text(row)),
+      [message, message],
+    );
   });
 });
