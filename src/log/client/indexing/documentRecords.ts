@@ -12,9 +12,9 @@ import type { ClientFileForm } from './rowTexts';
 
 /** Matches the records of a JSON document as if each were a line, and gives their rows the lines of the file. */
 export class DocumentRecords {
-  /** By record, and once more for the rest: the line of the piece on which it begins. */
+  /** The line of the piece on which each record begins. The last entry is the line of the bytes that still wait. */
   lines: number[] = [];
-  /** By matched record: how far below that its message is. */
+  /** For each matched record, the number of its lines above its message. */
   private linesAbove: number[] = [];
   /** The source key that was last named. A document may name its log stream only once. */
   private source = 0;

@@ -1,4 +1,4 @@
-/** Cuts JSON into records, which then take the way of lines. It may begin anywhere in a document, as for a hover. */
+/** Cuts JSON into records, which are then matched and decoded like lines. The text may begin anywhere in a document, as for a hover. */
 import { findJsonValueEnd } from '../../containers/json/jsonCutter';
 import { isLogRecord, type JsonLayout } from '../lines/fileHead';
 import {
@@ -67,7 +67,7 @@ export function cutJson(
     return end;
   };
 
-  /** This and the next return where to go on, or undefined to wait for more text. */
+  /** `cutLine` and `cutValue` return where to go on, or undefined to wait for more text. */
   function cutLine(start: number): number | undefined {
     const found = text.indexOf('\n', start);
     if (found < 0) return mayWait ? undefined : cut(start, text.length);
@@ -83,7 +83,7 @@ export function cutJson(
     const letter = text[at];
     if (letter !== '"' && letter !== '{' && letter !== '[')
       return Math.max(at + 1, findMatchEnd(separator, text, at));
-    // What an array is shows only in its first element.
+    // Only its first element tells whether an array is a record or a list of records.
     if (letter === '[' && mayWait && text.length - at < 512 && !text.includes(']', at))
       return undefined;
     const end =
@@ -127,7 +127,7 @@ function findRecordEnd(text: string, start: number, mayWait: boolean): number | 
   // A record that is cut off ends where other text or the next record begins.
   const other = json.search(otherLine);
   if (other >= 0) json = json.slice(0, other);
-  // One long string makes no document.
+  // Long JSON with thousands of strings is a document. A record may be as long because of one string.
   if (json.length > maxRecordBytes && json.split(/(?<!\\)"/, 4096).length === 4096) return start;
   if (found === undefined && other < 0 && mayWait) return undefined;
   const record = /:\s*\[\s*[[{]/.test(json) ? parseJsonRecord(json) : undefined;

@@ -8,7 +8,7 @@ type PlainRecord = Pick<WrappedRecord, 'source' | 'linesAbove'> & { readonly tim
 /** Learning a shape costs about as much as parsing this many records. */
 const missesToLearn = 64;
 
-/** Reads the plain records of a document. Most have the same members as an earlier one, and need not be parsed. */
+/** Finds the time and source of records that say nothing of the client. One with a known shape is not parsed. */
 export class PlainRecords {
   private known: { readonly shape: RegExp; readonly record: WrappedRecord } | undefined;
   private misses = 0;

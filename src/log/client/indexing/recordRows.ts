@@ -42,7 +42,7 @@ export interface RecordRows {
   readonly parts: Uint32Array | undefined;
   /** The time that a wrapper has for each row, in Unix ms; NaN if it has none or was not read. */
   readonly wrapperTimes: Float64Array | undefined;
-  /** In a document, `parts` counts within a JSON record, and this within a line of the file. */
+  /** Only in a JSON document: each row's index among the rows of its line. There, `parts` is the index in its record. */
   places?: Uint32Array | undefined;
 }
 

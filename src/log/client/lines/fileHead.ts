@@ -8,15 +8,17 @@ export type JsonLayout = 'lines' | 'indented' | 'compact' | 'mixed';
 /** What may be copied with a document: its command, a comment or a Markdown fence. */
 const exportStart =
   /^(?:(?:```|\/\/|#|.{0,200}\baws .{0,200}\blogs ).*[\r\n]+){0,3}\s*[[{][ \t]*[\r\n]/;
-/** A list in one long line, but no answer of the CloudHSM CLI. A shorter document is read like any other line. */
+/** A list of records in one long line, unless the CloudHSM CLI answered with it. A shorter document is read like any other line. */
 const compactStart = /^(?=[[{].{32768,}[\r\n]*$)(?!\{"error_code")(?:\{.{0,4096}?": ?)?\[ ?[[{]/;
 const timeLine = new RegExp(String.raw`^[ \t]*"(?:${timeNames})" ?: {0,2}"?\d{4}`, 'im');
-const recordLine = /^[ \t]*"(?:@?message|MESSAGE|log|msg|event|@mt?|_raw|timeUnixNano)" ?: {0,2}"/m;
+/** The message of an indented record, as from `aws logs tail --format json`. */
+const messageLine =
+  /^[ \t]*"(?:@?message|MESSAGE|log|msg|event|@mt?|_raw|timeUnixNano)" ?: {0,2}"/m;
 
 export function detectJsonLayout(head: string): JsonLayout {
   if (isIndentedExport(head)) return 'indented';
   if (compactStart.test(head)) return 'compact';
-  return !isCsvExport(head) && hasRecordLines(head) ? 'mixed' : 'lines';
+  return !isCsvExport(head) && messageLine.test(head) ? 'mixed' : 'lines';
 }
 
 /** Whether a text begins as the answer of a search engine or of Loki, whose order the query has chosen. */
@@ -29,14 +31,9 @@ export function isSearchResult(head: string): boolean {
 function isIndentedExport(head: string): boolean {
   if (!exportStart.test(head)) return false;
   if (/"(?:events|logEvents|ingestionTime|@message)"/.test(head)) return true;
-  const hasRecords = isSearchResult(head) || timeLine.test(head) || hasRecordLines(head);
+  const hasRecords = isSearchResult(head) || timeLine.test(head) || messageLine.test(head);
   // An application may begin its log with a document, and the CloudHSM CLI answers with one.
   return hasRecords && !/^[^\s[\]{}]|"error_code": ?\d/m.test(head);
-}
-
-/** Whether a text has indented JSON with a message, possibly among other lines, as from `aws logs tail --format json`. */
-function hasRecordLines(head: string): boolean {
-  return recordLine.test(head);
 }
 
 /** Whether a text is JSON or CSV whose records have times of their own, even in a form that is not read. */
@@ -50,5 +47,5 @@ export function hasTimedRecords(head: string): boolean {
 
 /** Among other text, JSON without a message is read line by line, and so is an answer of the CloudHSM CLI. */
 export function isLogRecord(json: string): boolean {
-  return hasRecordLines(json) && !/"error_code": ?\d/.test(json);
+  return messageLine.test(json) && !/"error_code": ?\d/.test(json);
 }

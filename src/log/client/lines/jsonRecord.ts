@@ -1,21 +1,21 @@
 /** What the members of a JSON record mean. */
 import { parseJsonTree, type JsonNode } from '../../containers/json/jsonTree';
 
-/** The paths of each role, in any case. A path matches the end of a member's own. */
+/** The names that members of each role have, in upper or lower case. `a.b` also matches a member `b` within `a`. */
 const memberPaths = {
   time: '@timestamp timestamp time ts @t asctime date datetime timeMillis epochSecond __REALTIME_TIMESTAMP',
   level: 'level levelname severity log.level @l',
   /** Best first: the replicas of a pod have the same container name. */
   source:
     '@logStream logStream logStreamName container_id containerId docker_id dockerId pod pod_name podName container container_name containerName hostname _hostname',
-  /** A whole line, at any depth. */
+  /** A whole line of the log, however deeply it is nested. */
   line: 'log message @message',
-  /** Beside this, as in rsyslog's records, a `message` is a whole line. */
+  /** Marks a record of rsyslog, whose `msg` is a whole line. */
   raw: 'rawmsg',
   logger: 'logger logger_name loggerName log.logger',
   /** A logger's message, whose facts are often in other members. */
   message: 'msg event @m @mt renderedMessage',
-  /** Where stores keep a line. Beside a message, these may be part of a request. */
+  /** Where Splunk, Loki and others keep a line. In a record with a message, these may hold a request instead. */
   body: 'full_message short_message localizedMessage textPayload _raw body body.stringValue text line',
   error: 'error err errorMessage error_message errorMsg error_msg exception reason',
   /** These count only if they name the HSM or a known error. */
@@ -23,6 +23,7 @@ const memberPaths = {
     'error.message exception.message stack stack_trace stacktrace error.stack_trace exception.stacktrace exc_info @x',
   /** Its members count as the record's own. */
   wrapper: '_source attributes fields result jsonPayload log_processed',
+  /** A search engine's copy of the line, and the journal's command line, which may have a password. */
   ignored: 'highlight _cmdline',
 } as const;
 
@@ -117,7 +118,7 @@ export function parseJsonRecord(json: string): JsonRecord {
   return read(parseJsonTree(json));
 }
 
-/** The first of the least nested members that have a role and a form. */
+/** The first of the least nested members that have this role and whose value matches `form`. */
 export function findMember(
   { members }: JsonRecord,
   role: MemberRole,

@@ -1,4 +1,4 @@
-/** Chooses the members of a JSON record that are shown. The others may be cookies or tokens, which no mask knows. */
+/** Chooses the members of a JSON record that are shown. The others may be cookies or tokens, which masking does not recognise. */
 import { unescapeJson } from '../../containers/json/jsonTree';
 import { announcesSecret, maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
@@ -16,13 +16,13 @@ export interface RecordMessage {
   isAboutHsm?: boolean;
 }
 
-/** As words, and as the numbers of pino and of syslog's harmless levels. */
+/** A word, one of pino's numbers, or syslog's number for notice, info or debug. */
 const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
 /** The values that cannot be secret: an address, and a code or function of PKCS #11. */
 const fact = /^(?:(\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?)|CKR_[A-Z_]+|C_[A-Z][A-Za-z]+)$/;
 /** Most values are ids and names. The text of an error has a space, or is a code or an exception. */
 const prose = /[ \\]|[A-Z]_[A-Z]|xception|rror|::|[Hh]sm|HSM|kcs|KCS/;
-/** Several lines, or a record of the SDK. */
+/** Text to which nothing may be appended: several lines, or a record of the SDK. */
 const ownStructure = /[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
 
 export function findRecordLevel(record: JsonRecord): string | undefined {
@@ -32,12 +32,13 @@ export function findRecordLevel(record: JsonRecord): string | undefined {
 /** Whether a member is a line whatever the rest of its record says: by its name, or as a failure of the client. */
 export function isLineMember(member: RecordMember): boolean {
   const { role, name, isString, isListed } = member;
-  // A store's names are in one case. AWS's errors have a `Message` beside their code.
+  // Shippers write `message` or `MESSAGE`. A `Message` is part of an error from AWS, which needs its code too.
   return (
     isString && !isListed && ((role === 'line' && !/[A-Z][a-z]/.test(name)) || isClientText(member))
   );
 }
 
+/** Whether the value alone shows that it is a line or a failure of the CloudHSM client. */
 export function isClientText({ role, value }: RecordMember): boolean {
   if (role === 'time' || !prose.test(value)) return false;
   if (role === 'trace' && findClientMessage(value) !== undefined) return true;
@@ -64,7 +65,7 @@ function hasSecret(text: string): boolean {
 
 /**
  * @param lines its members for which `isLineMember` holds
- * @param isIndented whether each member has a line of the file, so that any that reads like a log's line is one
+ * @param isIndented whether each member is on its own line of the file. Then errors and timed lines are shown at any depth.
  * @returns in the order of the text
  */
 export function chooseMessages(

@@ -41,7 +41,7 @@ export interface PrintedRecord {
   isAboutHsm?: boolean | undefined;
 }
 
-/** A line with its range in the text around it. Each wrapper adds what it knows. */
+/** A line with its range in the text that was unwrapped, and the time and source that its wrappers give it. */
 export interface WrappedRecord extends PrintedRecord {
   start: number;
   end: number;
@@ -154,6 +154,7 @@ function splitMessage(
   const lines: readonly string[] = text.match(/[^\r\n]+/g) ?? [];
   const isRecord = lines[0] === '{' && lines.indexOf('}') === lines.length - 1 && isLogRecord(text);
   const unwrap = (line: string) => unwrapLine(withoutDecoration(line), isInDocument);
+  // Most messages have one line, and `flatMap` is slow.
   const records = isRecord
     ? unwrapJson(parseJsonRecord(text), 'mixed')
     : lines.length === 1
@@ -167,7 +168,7 @@ function splitMessage(
   return records;
 }
 
-/** The lines of a record and of those within it, in the order of the text. */
+/** The lines of a record and of those within it, in the order of the text. `isPart` means within a logged record. */
 function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): WrappedRecord[] {
   const isIndented = layout === 'indented' || layout === 'mixed';
   const lines = new Set(record.members.filter(isLineMember));
