@@ -78,6 +78,10 @@ export function chooseMessages(
     main?.role !== 'body' ||
     (lines.size === 0 && (main.isListed || isForwarded(main) || hasHsmName(main.value)));
   const lead = isLogged ? main : undefined;
+  const level = findRecordLevel(record);
+  const lacksCause =
+    lines.size === 0 ||
+    (level !== undefined && isErrorText('', level) && ![...lines].some(isClientText));
   const messages: RecordMessage[] = [];
   for (const member of record.members) {
     const { value, isString } = member;
@@ -88,7 +92,7 @@ export function chooseMessages(
       isFurtherLine(member, lead, isIndented, lines.size === 0)
     )
       messages.push({ member, text: unescapeJson(value) });
-    else if (isIndented ? isErrorWithName(member) : lines.size === 0 && isKnownError(member))
+    else if (isIndented ? isErrorWithName(member) : lacksCause && isKnownError(member))
       messages.push(withName(member));
   }
   // In indented JSON, a known error keeps its own row, so that its line of the file has a hover.
@@ -112,6 +116,7 @@ function isFurtherLine(
   isUnknown: boolean,
 ): boolean {
   const { role, value, depth, isListed } = member;
+  if (isListed && isClientText(member)) return true;
   const hasWords = /^[^" ]* /.test(value);
   if (role === 'message')
     return isIndented ? hasWords || depth > 0 : depth === 0 && hasWords && hasHsmName(value);
@@ -121,8 +126,7 @@ function isFurtherLine(
       depth === 0 && (hasHsmName(value) || (isUnknown && !isListed && lead?.role === 'message'))
     );
   }
-  if (isListed)
-    return isClientText(member) || ((isIndented || lead === undefined) && hasHeader(member));
+  if (isListed) return (isIndented || lead === undefined) && hasHeader(member);
   return isIndented && hasWords && (role === 'line' || role === 'body' || hasHeader(member));
 }
 
@@ -133,7 +137,8 @@ export function isKnownError({ value }: RecordMember): boolean {
 
 /** Some values report an error only with their name, as in `"cluster-coverage": "inconsistent"`. */
 function isErrorWithName({ name, role, value }: RecordMember): boolean {
-  if (role !== undefined || !(prose.test(value) || /hsm|kcs|err|fail|-/i.test(name))) return false;
+  if ((role ?? 'wrapper') !== 'wrapper' || !(prose.test(value) || /hsm|kcs|err|fail|-/i.test(name)))
+    return false;
   const text = ` "${name}": "${value}"`;
   return looksLikeClientLog(text) || findClientMessage(text) !== undefined;
 }

@@ -32,6 +32,8 @@ describe('a failure in a JSON record', () => {
     'in a nested exception': { message: 'No luck', thrown: { message: 'the HSM is gone' } },
     'in a list of exceptions': { event: 'No luck', exception: [{ value: 'the HSM is gone' }] },
     'in an unknown member': { msg: 'Cannot log in', detail },
+    'in its result': { message: 'Cannot log in', result: detail },
+    'in a nested list': { msg: 'No luck', call: { err: [message] } },
     'in a group of members': { msg: 'Cannot log in', step1: { err: detail } },
   })) {
     it(`is found in every layout if its cause is ${where}`, () => {
