@@ -100,7 +100,7 @@ describe('the scheduler of the explorer’s model', () => {
     const { model, scheduler, update } = createScheduler(undefined, undefined, (error) =>
       errors.push(error),
     );
-    const log = { ...client.log, text: () => assert.fail('rotated') };
+    const log = { ...client.log, searchedText: () => assert.fail('rotated') };
     await update({ logs: [], clients: [{ ...client, log }] });
     scheduler.search('4711');
     await update({ clients: [client] });
