@@ -377,7 +377,10 @@ describe('client lines in the explorer', () => {
     );
     const model = emptyExplorer(new SimulatedCluster(1));
     let isGone = false;
-    const guarded = { ...log, text: (row: number) => (isGone ? assert.fail() : log.text(row)) };
+    const guarded = {
+      ...log,
+      searchedText: (row: number) => (isGone ? assert.fail() : log.searchedText(row)),
+    };
     atOnce(model.setLogs([], false, { clients: [{ name: 'app.log', log: guarded }] }));
     const count = (search: string): number => atOnce(model.search(search)).coverage.shown;
     assert.deepEqual(['-4711', '4711'].map(count), [1, 2]);
