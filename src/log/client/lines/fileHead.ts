@@ -13,7 +13,7 @@ const compactStart = /^(?=[[{].{32768,}[\r\n]*$)(?!\{"error_code")(?:\{.{0,4096}
 const timeLine = new RegExp(String.raw`^[ \t]*"(?:${timeNames})" ?: {0,2}"?\d{4}`, 'im');
 /** The message of an indented record, as from `aws logs tail --format json`. */
 const messageLine =
-  /^[ \t]*"(?:@?message|MESSAGE|log|msg|event|@mt?|_raw|timeUnixNano)" ?: {0,2}"/m;
+  /^[ \t]*"(?:@?message|MESSAGE|log|msg|event|@mt?|_raw|timeUnixNano)" ?: {0,2}"(?!")/m;
 
 export function detectJsonLayout(head: string): JsonLayout {
   if (isIndentedExport(head)) return 'indented';

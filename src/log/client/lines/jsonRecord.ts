@@ -23,8 +23,10 @@ const memberPaths = {
     'error.message exception.message stack stack_trace stacktrace error.stack_trace exception.stacktrace exc_info @x',
   /** Its members count as the record's own. */
   wrapper: '_source attributes fields result jsonPayload log_processed',
-  /** A search engine's copy of the line, and the journal's command line, which may have a password. */
-  ignored: 'highlight _cmdline',
+  /** Its arrays are a search engine's copies of the line. */
+  copies: 'highlight',
+  /** The journal's command line, which may have a password. */
+  ignored: '_cmdline',
 } as const;
 
 type MemberRole = keyof typeof memberPaths;
@@ -100,6 +102,7 @@ export function parseJsonRecord(json: string): JsonRecord {
     if (isString || kind === 'literal')
       record.members.push({ name, role, value: textOf(node), start, isString, isListed, depth });
     for (const child of children) {
+      if (role === 'copies' && child.kind === 'array') continue;
       const isLeaf = child.children.length === 0;
       const own = child.name ?? namedStart.exec(textOf(child))?.[1];
       if (own === undefined && (child.kind === 'literal' || (isLeaf && children.length === 1)))

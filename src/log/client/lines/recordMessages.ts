@@ -4,7 +4,13 @@ import { announcesSecret, maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
 import { hasHsmName, isErrorText } from './errorForms';
 import { matchHeaderTime, stripHeaderTime } from './headerTime';
-import { findMainMessage, findMember, type JsonRecord, type RecordMember } from './jsonRecord';
+import {
+  findMainMessage,
+  findMember,
+  parseJsonRecord,
+  type JsonRecord,
+  type RecordMember,
+} from './jsonRecord';
 import { hasClientMark, looksLikeClientLog } from './looksLikeClientLog';
 
 export interface RecordMessage {
@@ -92,8 +98,11 @@ export function chooseMessages(
       isFurtherLine(member, lead, isIndented, lines.size === 0)
     )
       messages.push({ member, text: unescapeJson(value) });
-    else if (isIndented ? isErrorWithName(member) : lacksCause && isKnownError(member))
-      messages.push(withName(member));
+    else if (isIndented && isErrorWithName(member)) messages.push(withName(member));
+    else if (!isIndented && lacksCause) {
+      const error = findKnownError(member);
+      if (error !== undefined) messages.push({ ...withName(error), member });
+    }
   }
   // In indented JSON, a known error keeps its own row, so that its line of the file has a hover.
   const isApart =
@@ -131,8 +140,43 @@ function isFurtherLine(
 }
 
 /** Whether a member has one of the client's known messages, although it may not name the HSM. */
-export function isKnownError({ value }: RecordMember): boolean {
-  return value.includes(' ') && !value.startsWith('{') && findClientMessage(value) !== undefined;
+export function isKnownError(member: RecordMember): boolean {
+  return findKnownError(member) !== undefined;
+}
+
+/** Of quoted JSON, returns only the member that has the error. */
+function findKnownError(member: RecordMember): RecordMember | undefined {
+  const { value } = member;
+  if (!value.includes(' ') || findClientMessage(value) === undefined) return undefined;
+  if (!value.startsWith('{')) return member;
+  const search = ({ members, nested }: JsonRecord): RecordMember | undefined =>
+    members.map(findKnownError).find(Boolean) ?? nested.map(search).find(Boolean);
+  return search(parseJsonRecord(unescapeJson(value)));
+}
+
+/** Whether it is a logger's message about neither an error nor the HSM. It may be a request with a token. */
+export function isRoutineMessage(
+  { member, text, isAboutHsm }: RecordMessage,
+  level?: string,
+): boolean {
+  const isLogged =
+    member.role === 'message' ||
+    (member.role === 'line' && !member.isListed && !isLineMember(member));
+  if (!isLogged || isAboutHsm === true || isForwarded(member)) return false;
+  return !(
+    isErrorText(text, level) ||
+    hasHsmName(text) ||
+    isClientText(member) ||
+    isKnownError(member)
+  );
+}
+
+/** All but the plain messages, with their names. A search finds these even if their rows show only a part. */
+export function listNamedMembers(messages: readonly RecordMessage[]): string {
+  const named = messages.filter(({ member: { role, value } }) =>
+    role === 'message' || role === 'body' ? value.startsWith('{') : role !== 'line',
+  );
+  return named.map(({ member }) => withName(member).text).join('\n');
 }
 
 /** Some values report an error only with their name, as in `"cluster-coverage": "inconsistent"`. */

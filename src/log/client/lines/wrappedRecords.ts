@@ -10,6 +10,7 @@ import { isLogRecord, isSearchResult, type JsonLayout } from './fileHead';
 import { stripHeaderTime } from './headerTime';
 import {
   findMainMessage,
+  findMember,
   findRecordSource,
   findRecordTime,
   isContainerRecord,
@@ -29,6 +30,8 @@ import {
   isForwarded,
   isKnownError,
   isLineMember,
+  isRoutineMessage,
+  listNamedMembers,
 } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
 
@@ -96,7 +99,7 @@ export function unwrapRecords(
   const lines = plain.includes('\n') ? plain : undefined;
   const message = isJsonLine(plain) ? undefined : (findRowMessage(plain) ?? lines);
   return message === undefined
-    ? unwrapLine(plain, layout === 'compact')
+    ? unwrapLine(plain, layout === 'compact', layout)
     : splitMessage(message, 0, plain.length);
 }
 
@@ -115,7 +118,11 @@ export function isJsonLine(line: string): boolean {
 }
 
 /** @param isInDocument whether a record shows only its messages. On a line of its own, it may stay whole. */
-function unwrapLine(line: string, isInDocument: boolean): readonly WrappedRecord[] {
+function unwrapLine(
+  line: string,
+  isInDocument: boolean,
+  layout: JsonLayout = 'lines',
+): readonly WrappedRecord[] {
   if (!isJsonLine(line)) return unwrapAfterPrefix(line) ?? splitMergedRecords(line);
   const record = parseJsonRecord(line);
   const isMember = /^\s*"/.test(line) && record.members[0]?.role === 'message';
@@ -126,7 +133,11 @@ function unwrapLine(line: string, isInDocument: boolean): readonly WrappedRecord
   const hasMore = isInDocument && record.members.filter(({ depth }) => depth === 0).length > 2;
   const isAnswer = !isList && !hasMore && isAnswerJson(line);
   if (!isAnswer && (isInDocument || isMember || isList || hasLines(record))) {
-    const records = unwrapJson(record, 'lines');
+    const isCompact = layout === 'compact' || (isList && hasLines(record));
+    const records = unwrapJson(record, isCompact ? 'compact' : 'lines');
+    // Beside an evident line, the rest of the JSON is not searched.
+    if (records.length > 1 && records.some(({ searched }) => searched === undefined))
+      return records.filter(({ start, end }) => end > start);
     if (records.length > 0 || isInDocument || isList || record.members.some(isLineMember))
       return records;
   }
@@ -181,7 +192,9 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     ({ role, value }) => role === 'line' || looksLikeClientLog(value),
   );
   const level = findRecordLevel(record);
-  const members = (isSkipped ? [] : chooseMessages(record, lines, isIndented)).map(
+  const messages = isSkipped ? [] : chooseMessages(record, lines, isIndented);
+  const isHidden = layout === 'compact' && messages.every((one) => isRoutineMessage(one, level));
+  const members = (isHidden ? [] : messages).map(
     ({ member, text, isNamed = false, isAboutHsm }, at) => {
       const { start, value, role } = member;
       // JSON in another member may be a request, with its cookies.
@@ -212,10 +225,16 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
   if (nested.length > 0 && (hasOwn || level !== undefined))
     own = own.concat(nested.shift() ?? []).sort(byStart);
   if (!hasOwn && own[0] !== undefined) own[0].level ??= level;
+  if (!hasOwn && own.length + nested.length + lines.size === 0)
+    own = createPlaceholder(record, messages[0]?.member, layout);
+  const named = isIndented ? listNamedMembers(messages) : '';
+  const isSearchedWhole = layout === 'mixed' || (!isIndented && !hasEvidentLine);
   for (const one of addOrigin(own, record)) {
     one.isSibling ||= one.start !== own[0]?.start;
     one.hasCopy ||= (copies?.size ?? 0) > 0;
-    if (layout === 'mixed' || (!isIndented && !hasEvidentLine)) one.searched = record.text;
+    if (isSearchedWhole) one.searched = record.text;
+    else if (named !== '')
+      one.searched = one.searched === undefined ? named : `${one.searched}\n${named}`;
   }
   if (nested.length === 0) return own;
   const time = findRecordTime(record);
@@ -226,6 +245,19 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     own.push(one);
   }
   return own.sort(byStart);
+}
+
+/** A record of a document that shows nothing still needs a row, for a search to find it. */
+function createPlaceholder(
+  record: JsonRecord,
+  message: RecordMember | undefined,
+  layout: JsonLayout,
+): WrappedRecord[] {
+  const isNeeded = message
+    ? layout !== 'lines'
+    : layout !== 'indented' && record.text.endsWith('}');
+  const start = (message ?? findRecordTime(record) ?? findMember(record, 'level', /./))?.start;
+  return isNeeded && start !== undefined ? [{ text: '****', start, end: start }] : [];
 }
 
 const byStart = (one: WrappedRecord, other: WrappedRecord): number => one.start - other.start;

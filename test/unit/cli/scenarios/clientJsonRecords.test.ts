@@ -18,6 +18,7 @@ function read(text: string) {
   return {
     counts: log.failures.map(({ count }) => count),
     first: log.failures[0]?.first,
+    searched: Array.from(log.kinds, (_, row) => log.searchedText(row)).join('\n'),
     texts: Array.from(log.kinds, (_, row) => log.text(row)),
   };
 }
@@ -47,6 +48,14 @@ describe('a failure in a JSON record', () => {
         assert.deepEqual(read(text).counts, [2], text);
     });
   }
+
+  it('is found in quoted JSON, whose other members are not shown', () => {
+    const data = JSON.stringify({ detail, cookie: 'hunter2' });
+    const text = JSON.stringify({ time, level: 'error', data });
+    const { counts, texts } = read(recordShapes.Loki([{ timeMs, text }]));
+    assert.deepEqual(counts, [1]);
+    assert.doesNotMatch(texts.join(), /hunter2/);
+  });
 
   it('is found if only its time has a known name', () => {
     assert.deepEqual(read(indent({ time, kind: 'error', what: 'HSM is gone' })).counts, [1]);
@@ -105,6 +114,16 @@ describe('a cookie in a JSON record', () => {
       JSON.stringify({ ...failed, message: 'HSM call failed', error }),
     ),
     'JSON in a message of a document': [JSON.stringify([failed, { time, msg: request }])],
+    'a routine message of a document': [[failed], many].map((others) =>
+      JSON.stringify([
+        ...others,
+        { time, level: 'info', msg: 'GET /?id=hunter2' },
+        { Message: 'hunter2' },
+      ]),
+    ),
+    'a record whose only message is highlighted': [
+      JSON.stringify({ cookie: 'hunter2', highlight: { message } }),
+    ],
     'a list beside the records': [
       `{\n "events": [\n${indent(failed)}\n ],\n "all": [${request}]\n}`,
     ],
@@ -118,6 +137,22 @@ describe('a cookie in a JSON record', () => {
         assert.match(shown, /failed/);
         assert.doesNotMatch(shown, /hunter2/);
       }
+    });
+  }
+});
+
+describe('a search in JSON records', () => {
+  for (const [where, text] of Object.entries({
+    'the name of a copy': indent([{ ...failed, state: { needle: message } }]),
+    'a routine message': JSON.stringify(Array(900).fill({ time, msg: 'a needle' })),
+    'a record without a message': JSON.stringify([
+      { time, msg: 'Started' },
+      { time, what: 'needle' },
+    ]),
+    'a record with an empty message': `${message}\n${indent({ message: '', id: 'needle' })}`,
+  })) {
+    it(`looks in ${where}`, () => {
+      assert.match(read(text).searched, /needle/);
     });
   }
 });
