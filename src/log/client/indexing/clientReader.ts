@@ -161,5 +161,7 @@ function linesBefore(lines: MatchedLines, end: number): MatchedLines {
 function lastRecordStart(bytes: Uint8Array): number {
   const text = new TextDecoder('latin1').decode(bytes);
   const before = /^\s*[[{]/.test(text) ? /^.+(?=\{\s*"\w)/s : /^.+(?=\d{4}-\d\d-\d\dT)/s;
-  return (beforeLastLokiEntry.exec(text) ?? before.exec(text))?.[0].length ?? bytes.length;
+  // An escape stays in one part.
+  const end = bytes.findLastIndex((byte) => byte !== 0x5c) + 1 || bytes.length;
+  return (beforeLastLokiEntry.exec(text) ?? before.exec(text))?.[0].length ?? end;
 }

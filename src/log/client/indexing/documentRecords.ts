@@ -3,9 +3,9 @@ import { countLines } from '../../text/countLines';
 import { hashSourceName, sourceKeyOfThread } from '../lines/lineSource';
 import { readLineStamp, toRowTimeMs } from '../lines/lineTimes';
 import { detectJsonLayout } from '../lines/fileHead';
-import { unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
+import { isJsonLine, unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 import { PlainRecords } from './plainRecords';
-import { cutJson } from './jsonCuts';
+import { cutJson, endsInString, type Cuts } from './jsonCuts';
 import type { LineMatchers, MatchedLines } from './lineMatcher';
 import type { DecodedFileLine, RecordRows } from './recordRows';
 import type { ClientFileForm } from './rowTexts';
@@ -18,7 +18,11 @@ export class DocumentRecords {
   private linesAbove: number[] = [];
   /** The source key that was last named. A document may name its log stream only once. */
   private source = 0;
+  private isInString = false;
   private readonly plain: PlainRecords;
+  /** What the parts of a broken record share, by the number of each part. */
+  private readonly broken = new Map<number, { timeMs: number }>();
+  private open = { timeMs: NaN };
   private readonly last = { line: 0, place: 0 };
 
   constructor(
@@ -37,7 +41,9 @@ export class DocumentRecords {
     const { layout, lineEnd, clock } = this.form;
     const file = new ByteText(bytes);
     const text = lineEnd === '\n' ? file.text : file.text.replaceAll(lineEnd, '\n');
-    const cuts = cutJson(text, layout, beginsLine, mayWait);
+    const cuts = cutJson(text, layout, beginsLine, mayWait, this.isInString);
+    if (cuts.length > 0)
+      this.isInString = !mayWait && this.form.isExport && endsInString(text, this.isInString);
     const { columns, patterns, ...matched } = this.matchers.match(bytes, this.form, cuts);
     const textOf = (row: number): string => file.decode(cuts.starts[row], cuts.ends[row]);
     const toDecode = new Set(matched.unmatched);
@@ -52,11 +58,25 @@ export class DocumentRecords {
       columns.threads[row] = hashSourceName(record?.source);
       return record?.linesAbove ?? 0;
     });
+    if (this.form.isExport) this.groupBrokenRecords(text, cuts);
     const { times } = columns;
     for (let row = times.indexOf(Infinity); row >= 0; row = times.indexOf(Infinity, row + 1))
       times[row] = toRowTimeMs(readLineStamp(textOf(row), clock, layout));
     const unmatched = [...toDecode].sort((one, other) => one - other);
     return { columns, patterns, unmatched, texts: unmatched.map(textOf), length: cuts.length };
+  }
+
+  /** A record that is interrupted, or too long to wait for, is cut into its beginning and single members. */
+  private groupBrokenRecords(text: string, { starts, ends, length }: Cuts): void {
+    this.broken.clear();
+    for (const [at, start] of [...starts, length].entries()) {
+      if (/[{}]/.test(text.slice(ends[at - 1] ?? 0, start + 1))) this.open = { timeMs: NaN };
+      const part = text.slice(start, ends[at] ?? start);
+      if (part.endsWith('}') || part === '') continue;
+      if (isJsonLine(part))
+        this.open.timeMs ||= toRowTimeMs(readLineStamp(part, this.form.clock, this.form.layout));
+      this.broken.set(at, this.open);
+    }
   }
 
   inheritSources(threads: Float64Array): void {
@@ -68,7 +88,7 @@ export class DocumentRecords {
 
   /** Replaces the number of each row's record by the line of its message. */
   place(rows: RecordRows, decoded: readonly DecodedFileLine[], firstLine: number): void {
-    const { lines, kinds } = rows.columns;
+    const { lines, kinds, times } = rows.columns;
     const { last } = this;
     rows.places = new Uint32Array(lines.length);
     const ofDecoded = decoded.flatMap(({ records }) => records.map((one) => one.linesAbove));
@@ -77,6 +97,7 @@ export class DocumentRecords {
       const above = rows.patterns[kinds[row] ?? 0] ? this.linesAbove[record] : ofDecoded[next++];
       const line = (this.lines[record] ?? 0) + (above ?? 0);
       lines[row] = line;
+      if (Number.isNaN(times[row])) times[row] = this.broken.get(record)?.timeMs ?? NaN;
       rows.places[row] = last.place = firstLine + line === last.line ? last.place + 1 : 0;
       last.line = firstLine + line;
     }

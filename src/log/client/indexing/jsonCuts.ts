@@ -1,5 +1,5 @@
 /** Cuts JSON into records, which are then matched and decoded like lines. The text may begin anywhere in a document, as for a hover. */
-import { findJsonValueEnd } from '../../containers/json/jsonCutter';
+import { findJsonValueEnd, findStringEnd } from '../../containers/json/jsonCutter';
 import { isLogRecord, type JsonLayout } from '../lines/fileHead';
 import {
   findMainMessage,
@@ -9,6 +9,7 @@ import {
   parseJsonRecord,
   quotedText,
 } from '../lines/jsonRecord';
+import { looksLikeClientLog } from '../lines/looksLikeClientLog';
 
 /** The ranges of records, and of the lines of other text between them. */
 export interface Cuts {
@@ -51,12 +52,14 @@ function findMatchEnd(pattern: RegExp, text: string, at: number): number {
 /**
  * @param text with one character for each byte
  * @param beginsLine whether the text begins at the start of a line
+ * @param beginsInString whether it begins within a string that was too long to wait for
  */
 export function cutJson(
   text: string,
   layout: JsonLayout,
   beginsLine: boolean,
   mayWait: boolean,
+  beginsInString = false,
 ): Cuts {
   const cuts: Cuts = { starts: [], ends: [], length: 0 };
   /** Whether the current line of an indented document has had the name of a member. */
@@ -96,8 +99,21 @@ export function cutJson(
     return isCut ? cut(at, end) : Math.max(at + 1, letter === '"' ? end : 0);
   }
 
+  /** The name of the string is no longer known, so only its lines from the client are shown. */
+  function cutStringRest(): number | undefined {
+    const found = findStringEnd(text, -1) ?? (mayWait ? undefined : { at: text.length });
+    if (found === undefined) return undefined;
+    const end = typeof found === 'object' ? found.at : found - 1;
+    let start = 0;
+    for (const line of text.slice(0, end).split('\\n')) {
+      if (looksLikeClientLog(line)) cut(start, start + line.length);
+      start += line.length + 2;
+    }
+    return Math.min(end + 1, text.length);
+  }
+
   let answerEnd = 0;
-  for (let at: number | undefined = 0; at !== undefined;) {
+  for (let at = beginsInString ? cutStringRest() : 0; at !== undefined;) {
     cuts.length = at;
     if (at === text.length) break;
     const isLineStart: boolean = at === 0 ? beginsLine : text[at - 1] === '\n';
@@ -110,6 +126,12 @@ export function cutJson(
     at = isText ? cutLine(at) : cutValue(at);
   }
   return cuts;
+}
+
+export function endsInString(text: string, beginsInString: boolean): boolean {
+  const json = beginsInString ? `"${text}` : text;
+  const quotes = json.slice(json.lastIndexOf('\n') + 1).replace(/\\.?|[^"\\]+/g, '');
+  return quotes.length % 2 === 1;
 }
 
 /** JSON on one line may be shown with all its members. That suits a line of a log, but not the value of a member. */

@@ -192,3 +192,31 @@ describe('a fetched event with indented JSON', () => {
     );
   });
 });
+
+describe('a JSON record that is read in parts', () => {
+  it('keeps its time if text interrupts it, and takes none from another record', () => {
+    const readTime = (record: object) =>
+      read(
+        indent({ events: [{ time, log: 'Started' }, record] }).replace(
+          '"error",',
+          '"error",\nOther text',
+        ),
+      ).first?.line.timeMs;
+    assert.equal(readTime(failed), timeMs);
+    assert.equal(readTime({ level: 'error', message, time }), timeMs);
+    assert.equal(readTime({ level: 'error', message }), undefined);
+  });
+
+  const long = 'a b '.repeat(600_000);
+  for (const [where, record] of Object.entries({
+    before: { ...failed, long },
+    after: { long, ...failed },
+    'at the end of': { time, message: `${long}\n${message}` },
+  })) {
+    it(`loses no failure ${where} a string of over 2 MB @slow`, () => {
+      const events = [failed, record, failed];
+      for (const text of [JSON.stringify({ events }), indent({ events })])
+        assert.deepEqual(read(text).counts, [3]);
+    });
+  }
+});
