@@ -39,9 +39,10 @@ export function parseJsonTree(text: string): JsonNode {
       const start = at + 1;
       at = findClosingQuote(text, start);
       const next = text[at + 1];
-      if (next === ':' || (next === ' ' && hasAt(colon, text, at + 1)))
-        name = text.slice(start, at);
-      else add('string', start, at);
+      const isName = next === ':' || (next === ' ' && hasAt(colon, text, at + 1));
+      // Where text is missing, a value may run into the next name.
+      if (!isName || name !== undefined) add('string', start, at);
+      if (isName) name = text.slice(start, at);
       // A string that is cut off ends with the first quote of the next record.
       if (next !== ':' && next !== ',' && text[at] === '"' && hasAt(nameRest, text, at + 1)) at--;
     } else if (letter === '{' || letter === '[') {

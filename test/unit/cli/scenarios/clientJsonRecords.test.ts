@@ -84,6 +84,10 @@ describe('a failure in a JSON record', () => {
     assert.deepEqual(read(`${line.slice(0, -1)},${line}`).counts, [2]);
   });
 
+  it('is counted if its text runs into the name of the next member', () => {
+    assert.deepEqual(read(`[${JSON.stringify(failed)},{"error":"${message} id":1}]`).counts, [2]);
+  });
+
   it('is found beside many nested members that are null', () => {
     const nulls = Object.fromEntries(Array.from({ length: 60 }, (_, at) => [`n${at}`, null]));
     const record = { ...failed, a: { b: { c: { ...nulls, d: {} } } } };
