@@ -253,9 +253,8 @@ function createPlaceholder(
   message: RecordMember | undefined,
   layout: JsonLayout,
 ): WrappedRecord[] {
-  const isNeeded = message
-    ? layout !== 'lines'
-    : layout !== 'indented' && record.text.endsWith('}');
+  if (layout === 'indented' && message?.role !== 'message') return [];
+  const isNeeded = message ? layout !== 'lines' : record.text.endsWith('}');
   const start = (message ?? findRecordTime(record) ?? findMember(record, 'level', /./))?.start;
   return isNeeded && start !== undefined ? [{ text: '****', start, end: start }] : [];
 }
