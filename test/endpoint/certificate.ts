@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises';
+import { isIP } from 'node:net';
 import * as path from 'node:path';
 import { generate } from 'selfsigned';
 
@@ -8,9 +9,11 @@ export interface Certificate {
   readonly cert: string;
 }
 
-/** Creates a self-signed certificate for these host names. */
+/** Creates a self-signed certificate for these host names and IP addresses. */
 export async function createCertificate(hosts: readonly string[]): Promise<Certificate> {
-  const altNames = hosts.map((value) => ({ type: 2 as const, value }));
+  const altNames = hosts.map((value) =>
+    isIP(value) === 0 ? { type: 2 as const, value } : { type: 7 as const, ip: value },
+  );
   const created = await generate([{ name: 'commonName', value: 'Test certificate' }], {
     keyType: 'ec',
     algorithm: 'sha256',

@@ -20,7 +20,7 @@ export interface TunnelRefusal {
 
 /** A fake corporate proxy that records requests. */
 export interface Proxy {
-  /** `http://127.0.0.1:<port>`, or `https://localhost:<port>` if it has a certificate of its own. */
+  /** `http://127.0.0.1:<port>`, or `https://127.0.0.1:<port>` if it has a certificate of its own. */
   readonly url: string;
   /** `GET http://host/`, or `CONNECT host:443` for a tunnel, oldest first. */
   readonly requests: string[];
@@ -74,7 +74,7 @@ export async function startProxy(
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const origin = own === undefined ? 'http://127.0.0.1' : 'https://localhost';
+  const origin = own === undefined ? 'http://127.0.0.1' : 'https://127.0.0.1';
   const proxy: Proxy = {
     url: `${origin}:${(server.address() as AddressInfo).port}`,
     requests,

@@ -39,7 +39,7 @@ describe('a connection while a proxy is set', () => {
     files.setEnvironment({ HTTP_PROXY: address, HTTPS_PROXY: address });
   }
 
-  before(async () => (certificate = await createCertificate(['aws.invalid', 'localhost'])));
+  before(async () => (certificate = await createCertificate(['aws.invalid', '127.0.0.1'])));
   beforeEach(async () => {
     files = await makeAwsFiles();
     folder = await temporaryFolder('cloudhsm-proxy');
@@ -121,7 +121,7 @@ describe('a connection while a proxy is set', () => {
     await connectTo(remote)();
     await connectTo('http://aws.invalid')();
     await proxy.stop();
-    await useProxy(await createCertificate(['localhost']));
+    await useProxy(await createCertificate(['127.0.0.1']));
     await assert.rejects(connectTo(remote)(), /certificate .* is not trusted/);
   });
 
