@@ -32,6 +32,11 @@ export function toPlainText(parts: readonly Pick<RichTextPart, 'text'>[]): strin
   return parts.map(({ text }) => text).join('');
 }
 
+/** Whether the page shows a name in it dotted, because it is inferred. */
+export function hasDottedName(parts: RichText): boolean {
+  return parts.some(({ look }) => look === 'inferred');
+}
+
 /** Plain text in which a mark, such as `(inferred)`, follows each name that the page shows dotted. */
 export function toQualifiedText(parts: RichText, mark: string): string {
   return parts.map(({ text, look }) => (look === 'inferred' ? `${text} ${mark}` : text)).join('');

@@ -3,7 +3,11 @@ import type {
   IncidentView,
   StepView,
 } from '../../../answers/explorerModel/findings/findingsViewModel';
-import { toPlainText, toQualifiedText } from '../../../answers/explorerModel/viewModel';
+import {
+  hasDottedName,
+  toPlainText,
+  toQualifiedText,
+} from '../../../answers/explorerModel/viewModel';
 import { button, element } from '../../rendering';
 import { levelIcon } from '../icon';
 import { renderParagraph } from '../richText';
@@ -57,9 +61,8 @@ function renderBody(context: RenderContext, incident: IncidentView): readonly No
 function formatStory({ strings }: RenderContext, incident: IncidentView): string {
   const { steps, chart, remarks, explanations } = incident;
   const told = steps.flatMap(({ day, time, content, isInferred, why }) => {
-    const isDotted = content.some(({ look }) => look === 'inferred');
     const sentence = toQualifiedText(content, strings.inferred);
-    const mark = isInferred && !isDotted ? strings.inferred : '';
+    const mark = isInferred && !hasDottedName(content) ? strings.inferred : '';
     return [[day, time, sentence].filter(Boolean).join(', '), mark, toPlainText(why)];
   });
   const explained = explanations.map(({ label, content }) => `${label}: ${toPlainText(content)}`);

@@ -2,7 +2,7 @@ import type {
   TruncatedList,
   FindingsListName,
 } from '../../../answers/explorerModel/findings/findingsViewModel';
-import type { RichText } from '../../../answers/explorerModel/viewModel';
+import { hasDottedName, type RichText } from '../../../answers/explorerModel/viewModel';
 import { button, element } from '../../rendering';
 import { svgIcon } from '../icon';
 import { renderParagraph, type LinkHost } from '../richText';
@@ -79,10 +79,9 @@ export function renderSentence(
   content: RichText,
   isInferred: boolean,
 ): HTMLElement {
-  const isDotted = content.some(({ look }) => look === 'inferred');
   const mark = element(
     'span',
-    { class: isDotted ? 'said' : 'quiet' },
+    { class: hasDottedName(content) ? 'said' : 'quiet' },
     ` ${context.strings.inferred}`,
   );
   const parts = renderParagraph(content, context.links);

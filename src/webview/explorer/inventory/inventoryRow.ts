@@ -5,6 +5,7 @@ import type {
   ColumnView,
 } from '../../../answers/explorerModel/inventory/inventoryViewModel';
 import {
+  hasDottedName,
   toPlainText,
   toQualifiedText,
   type RichText,
@@ -80,7 +81,7 @@ function renderCell(
   { strings, links }: InventoryRowContext,
 ): HTMLElement {
   const lineOf = (parts: RichText, name: string): HTMLElement => {
-    const isInferred = parts.some(({ look }) => look === 'inferred');
+    const isInferred = hasDottedName(parts);
     const nodes = renderRichText(parts, links).map((node) =>
       node instanceof Text ? element('span', {}, node) : node,
     );
