@@ -17,7 +17,13 @@ import { addTo } from '../../../log/collections/maps';
 import type { TimeFormatter } from '../timeFormatter';
 import type { RichTextPart, RichText } from '../viewModel';
 import type { InventoryPeriod } from './inventoryPeriod';
-import type { CellView, IncidentLevel, ColumnView, GroupView } from './inventoryViewModel';
+import {
+  type CellView,
+  type IncidentLevel,
+  type ColumnView,
+  type GroupView,
+  dashText,
+} from './inventoryViewModel';
 
 /** A cluster at one time. */
 export interface InventoryFacts {
@@ -82,7 +88,7 @@ export interface InventoryContent<Own extends InventoryItem = InventoryItem> {
   readonly groups: readonly SummaryGroup[];
 }
 
-export const dashCell: CellView = { content: [quietText('–')] };
+export const dashCell: CellView = { content: [quietText(dashText)] };
 
 export function quietText(text: string): RichTextPart {
   return { text, look: 'quiet' };

@@ -4,6 +4,9 @@ import type { PageAction, PageNote, RichText } from '../viewModel';
 export type InventoryKind = 'users' | 'keys';
 export type IncidentLevel = 'critical' | 'high' | 'medium';
 
+/** The text of a cell that has no value. A row's label for screen readers leaves it out. */
+export const dashText = '–';
+
 export interface CellView {
   readonly content: RichText;
   /** A second line, in tables that have room for one. */

@@ -1,8 +1,9 @@
-import type {
-  CellView,
-  InventoryLine,
-  InventoryRow,
-  ColumnView,
+import {
+  type CellView,
+  type InventoryLine,
+  type InventoryRow,
+  type ColumnView,
+  dashText,
 } from '../../../answers/explorerModel/inventory/inventoryViewModel';
 import {
   hasDottedName,
@@ -64,7 +65,7 @@ function formatLabel(
   const texts = cells.flatMap(({ content, below = [], tone, title = '' }, at) => {
     const lines = [content, below].map((parts) => toQualifiedText(parts, strings.inferred));
     const text = lines.filter(Boolean).join(', ');
-    if (at > 0 && ['', '–'].includes(text)) return [];
+    if (at > 0 && ['', dashText].includes(text)) return [];
     const warning = tone === 'warning' ? [strings.warning, title] : [];
     return [at === 0 ? text : `${columns[at]?.title}: ${text}`, ...warning];
   });
