@@ -14,7 +14,6 @@ export function findingsStrings() {
     reopen: l10n.t('Reopen…'),
     copyText: l10n.t('Copy as text'),
     copyLink: l10n.t('Copy link'),
-    inferred: l10n.t('(inferred)'),
     inferredHelp: l10n.t('Dotted names are inferred'),
     reviewed: l10n.t('Reviewed'),
     changes: l10n.t('Minor changes'),

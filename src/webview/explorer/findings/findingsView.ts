@@ -138,6 +138,7 @@ class FindingsView implements PageView<ToFindings> {
     const { host, displayed } = this;
     return {
       strings,
+      inferredMark: host.strings.inferredMark,
       links: host,
       isExpanded: (key, byDefault) =>
         this.state.toggled?.find(([one]) => one === key)?.[1] ?? byDefault,

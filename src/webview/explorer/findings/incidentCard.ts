@@ -58,11 +58,11 @@ function renderBody(context: RenderContext, incident: IncidentView): readonly No
   ];
 }
 
-function formatStory({ strings }: RenderContext, incident: IncidentView): string {
+function formatStory({ inferredMark }: RenderContext, incident: IncidentView): string {
   const { steps, chart, remarks, explanations } = incident;
   const told = steps.flatMap(({ day, time, content, isInferred, why }) => {
-    const sentence = toQualifiedText(content, strings.inferred);
-    const mark = isInferred && !hasDottedName(content) ? strings.inferred : '';
+    const sentence = toQualifiedText(content, inferredMark);
+    const mark = isInferred && !hasDottedName(content) ? inferredMark : '';
     return [[day, time, sentence].filter(Boolean).join(', '), mark, toPlainText(why)];
   });
   const explained = explanations.map(({ label, content }) => `${label}: ${toPlainText(content)}`);

@@ -11,6 +11,8 @@ import type { FindingsStrings, FromFindings } from './findingsMessages';
 /** The strings, state and callbacks that the parts of the Findings view share. */
 export interface RenderContext {
   readonly strings: FindingsStrings;
+  /** `(inferred)`, from the page's strings. */
+  readonly inferredMark: string;
   readonly links: LinkHost;
   isExpanded(key: string, byDefault: boolean): boolean;
   setExpanded(key: string, isExpanded: boolean): void;
@@ -82,7 +84,7 @@ export function renderSentence(
   const mark = element(
     'span',
     { class: hasDottedName(content) ? 'said' : 'quiet' },
-    ` ${context.strings.inferred}`,
+    ` ${context.inferredMark}`,
   );
   const parts = renderParagraph(content, context.links);
   return element('span', { class: 'sentence' }, ...parts, ...(isInferred ? [mark] : []));

@@ -19,6 +19,8 @@ import type { InventoryStrings } from './inventoryMessages';
 
 export interface InventoryRowContext {
   readonly strings: InventoryStrings;
+  /** `(inferred)`, from the page's strings. */
+  readonly inferredMark: string;
   readonly links: LinkHost;
   readonly columns: readonly ColumnView[];
   /** The columns that the table has no room for. Screen readers and the tooltip still have them. */
@@ -60,10 +62,10 @@ export function renderInventoryRow(
 /** For screen readers: the user or key, then each cell after its column's title, then the incident. */
 function formatLabel(
   { cells, incident }: InventoryRow,
-  { columns, strings }: InventoryRowContext,
+  { columns, strings, inferredMark }: InventoryRowContext,
 ): string {
   const texts = cells.flatMap(({ content, below = [], tone, title = '' }, at) => {
-    const lines = [content, below].map((parts) => toQualifiedText(parts, strings.inferred));
+    const lines = [content, below].map((parts) => toQualifiedText(parts, inferredMark));
     const text = lines.filter(Boolean).join(', ');
     if (at > 0 && ['', dashText].includes(text)) return [];
     const warning = tone === 'warning' ? [strings.warning, title] : [];
@@ -79,14 +81,14 @@ function cellText({ content, below }: CellView, separator: string): string {
 function renderCell(
   cell: CellView,
   isDropped: boolean,
-  { strings, links }: InventoryRowContext,
+  { strings, inferredMark, links }: InventoryRowContext,
 ): HTMLElement {
   const lineOf = (parts: RichText, name: string): HTMLElement => {
     const isInferred = hasDottedName(parts);
     const nodes = renderRichText(parts, links).map((node) =>
       node instanceof Text ? element('span', {}, node) : node,
     );
-    const spoken = isInferred ? [element('span', { class: 'said' }, strings.inferred)] : [];
+    const spoken = isInferred ? [element('span', { class: 'said' }, inferredMark)] : [];
     return element('span', { class: name }, ...nodes, ...spoken);
   };
   const lines = [

@@ -11,7 +11,6 @@ export function inventoryStrings() {
     copy: l10n.t('Copy'),
     copyTitle: l10n.t('Copy the command'),
     dotted: l10n.t('Dotted names are inferred'),
-    inferred: l10n.t('(inferred)'),
     warning: l10n.t('Warning'),
     incident: l10n.t('Incident'),
     showEvents: l10n.t('Show events'),

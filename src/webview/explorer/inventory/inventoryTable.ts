@@ -25,6 +25,8 @@ const minRoom = 480;
 export interface InventoryTableHost extends LinkHost {
   /** For screen readers. */
   readonly label: string;
+  /** `(inferred)`, from the page's strings. */
+  readonly inferredMark: string;
   /** Unique in the page. */
   readonly id: string;
   /** In CSS pixels. */
@@ -125,7 +127,8 @@ export class InventoryTable {
     this.scroller.resize(lines, clientHeight);
     this.draw();
     if (!hasOtherColumns && dropped.size === this.rowContext?.dropped.size) return;
-    this.rowContext = { strings, links: this.host, columns, dropped };
+    const { inferredMark } = this.host;
+    this.rowContext = { strings, inferredMark, links: this.host, columns, dropped };
     const shown = columns.filter(({ id }) => !dropped.has(id));
     this.root.style.setProperty('--width', `${sumWidths(shown)}px`);
     const tracks = shown.map(({ width, grow }) =>

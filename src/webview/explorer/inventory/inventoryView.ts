@@ -41,6 +41,7 @@ class InventoryView implements PageView<ToInventory> {
     this.table = new InventoryTable({
       ...host,
       label: host.strings[kind],
+      inferredMark: host.strings.inferredMark,
       id: kind,
       lineHeight: lineHeights[kind],
       sort: (sorting) => {
