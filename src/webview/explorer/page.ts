@@ -25,7 +25,7 @@ import { ScopeChip } from './scopeChip';
 import { SearchLine } from './searchLine';
 import searchStyle from './searchLine.css';
 import { rescueSlowClicks } from './slowClicks';
-import { describeEvents, joinSentences } from './spokenStatus';
+import { describeEvents, joinWithPauses } from './spokenStatus';
 import { Tabs } from './tabs';
 import tabsStyle from './tabs.css';
 import { TimeMenu } from './timeMenu';
@@ -192,7 +192,7 @@ class Page {
         this.runCommand(message.command);
         break;
       case 'announce':
-        this.announcer.say(joinSentences(message.sentences));
+        this.announcer.say(joinWithPauses(message.sentences));
         break;
       case 'say':
         this.announcer.sayAndShow(message.sentence);

@@ -14,7 +14,7 @@ export interface ViewStatus {
 }
 
 /** Joins texts so that a screen reader pauses between them. Leaves out empty ones. */
-export function joinSentences(texts: readonly string[]): string {
+export function joinWithPauses(texts: readonly string[]): string {
   return texts
     .map((text) => text.trim())
     .filter((text) => text !== '')
@@ -63,7 +63,7 @@ export class SpokenStatus {
   /** The text to announce: all of a changed status, but in Live only its news. Empty if there is none. */
   take({ answers, notes }: ViewStatus, isLive: boolean): string {
     const lasting = notes.filter(({ isTransient }) => isTransient !== true);
-    const whole = joinSentences([
+    const whole = joinWithPauses([
       ...answers,
       ...lasting.map(({ content }) => toPlainText(content)),
     ]);
@@ -72,7 +72,7 @@ export class SpokenStatus {
     if (!isLive) this.heard.clear();
     const newAnswers = this.takeAnswers(answers);
     const newNotes = this.takeNotes(lasting, newAnswers.length > 0);
-    if (isLive) return joinSentences([...newAnswers, ...newNotes]);
+    if (isLive) return joinWithPauses([...newAnswers, ...newNotes]);
     return hasChanged ? whole : '';
   }
 

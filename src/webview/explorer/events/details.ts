@@ -7,7 +7,7 @@ import { hasChangedParts, element } from '../../rendering';
 import { iconButton } from '../icon';
 import type { ExplorerStrings } from '../messages';
 import { actionButton, renderParagraph } from '../richText';
-import { joinSentences } from '../spokenStatus';
+import { joinWithPauses } from '../spokenStatus';
 import { FieldHover, type FieldHoverHost } from './fieldHover';
 
 /** An HSM puts its colons in this column. A longer label moves only its own value. */
@@ -104,7 +104,7 @@ export class DetailsView {
 /** The text beside the raw text, which a screen reader in focus mode cannot reach. */
 function formatMeaning({ title, paragraphs, facts }: EventDetails): string {
   const listed = facts.map(({ label, value }) => `${label}: ${toPlainText(value)}`);
-  return joinSentences([title, ...paragraphs.map(toPlainText), ...listed]);
+  return joinWithPauses([title, ...paragraphs.map(toPlainText), ...listed]);
 }
 
 /** Colours a line, and wraps the parts of each field in one element. */

@@ -3,7 +3,7 @@ import { takeKeys } from '../../keyboard';
 import { element } from '../../rendering';
 import type { HoverRequest, ToPage } from '../messages';
 import { renderParagraph, type LinkHost } from '../richText';
-import { joinSentences } from '../spokenStatus';
+import { joinWithPauses } from '../spokenStatus';
 
 export interface FieldHoverHost extends LinkHost {
   readonly send: (request: HoverRequest) => void;
@@ -75,7 +75,7 @@ export class FieldHover {
     );
     this.card.hidden = false;
     const texts = Array.from(this.card.querySelectorAll('p, li'), (part) => part.textContent);
-    this.spoken.textContent = joinSentences(texts);
+    this.spoken.textContent = joinWithPauses(texts);
     this.position();
   }
 

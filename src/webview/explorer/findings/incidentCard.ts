@@ -11,7 +11,7 @@ import {
 import { button, element } from '../../rendering';
 import { levelIcon } from '../icon';
 import { renderParagraph } from '../richText';
-import { joinSentences } from '../spokenStatus';
+import { joinWithPauses } from '../spokenStatus';
 import { renderBarChart } from './barChart';
 import { renderDisclosure, renderSentence, type RenderContext } from './renderContext';
 
@@ -66,7 +66,7 @@ function formatStory({ inferredMark }: RenderContext, incident: IncidentView): s
     return [[day, time, sentence].filter(Boolean).join(', '), mark, toPlainText(why)];
   });
   const explained = explanations.map(({ label, content }) => `${label}: ${toPlainText(content)}`);
-  return joinSentences([...told, chart?.text ?? '', ...remarks, ...explained]);
+  return joinWithPauses([...told, chart?.text ?? '', ...remarks, ...explained]);
 }
 
 function renderStep(context: RenderContext, step: StepView): HTMLElement {

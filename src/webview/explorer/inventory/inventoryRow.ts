@@ -14,7 +14,7 @@ import {
 import { element } from '../../rendering';
 import { svgIcon, levelIcon } from '../icon';
 import { type LinkHost, renderRichText } from '../richText';
-import { joinSentences } from '../spokenStatus';
+import { joinWithPauses } from '../spokenStatus';
 import type { InventoryStrings } from './inventoryMessages';
 
 export interface InventoryRowContext {
@@ -71,7 +71,7 @@ function formatLabel(
     const warning = tone === 'warning' ? [strings.warning, title] : [];
     return [at === 0 ? text : `${columns[at]?.title}: ${text}`, ...warning];
   });
-  return joinSentences([...texts, incident?.label ?? '']);
+  return joinWithPauses([...texts, incident?.label ?? '']);
 }
 
 function cellText({ content, below }: CellView, separator: string): string {
