@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdir, writeFile } from 'node:fs/promises';
 import type { Endpoint } from '../../../endpoint/server';
 import { logFiles, smallCluster } from '../../../fixtures/cluster/clusterStory';
+import { useStoppedClock } from '../../../fixtures/stoppedClock';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 import { runOnDisk } from '../fakeIo';
@@ -14,6 +15,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
   let endpoint: Endpoint;
   let scratch: TemporaryFolder;
   const { seed } = useGroupEndpoint(group, (started) => (endpoint = started));
+  useStoppedClock();
   beforeEach(async () => {
     seed(...hsms);
     scratch = await temporaryFolder('operands');

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { logGroup, type StoredEvent } from '../../../fixtures/containers/storedEvents';
+import { useStoppedClock } from '../../../fixtures/stoppedClock';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand } from '../fakeIo';
 import { bootsIn, checkpointOf, type Files, hsmA, rawFiles, verdictsIn } from './verifiedLogs';
@@ -26,6 +27,7 @@ describe('checkpoint and verify of a log group', () => {
   let endpoint: Endpoint;
   let files: Files;
 
+  useStoppedClock();
   before(async () => {
     awsFiles = await makeAwsFiles();
     awsFiles.setEnvironment({

@@ -5,6 +5,7 @@ import { clusterFromLogGroup } from '../../../../../src/sources/model/logGroup';
 import type { Endpoint } from '../../../../endpoint/server';
 import { loginText } from '../../../../fixtures/loginText';
 import { useShortBackoff } from '../../../../fixtures/shortBackoff';
+import { useStoppedClock } from '../../../../fixtures/stoppedClock';
 import { useGroupEndpoint } from '../../../cli/cloudwatch/groupEndpoint';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 
@@ -37,6 +38,7 @@ describe('the log of requests', () => {
     const { run } = useGroupEndpoint(group, (one) => (endpoint = one));
     const debugLines = (stderr: string): string[] => stderr.match(/(?<=debug: ).*/g) ?? [];
     useShortBackoff();
+    useStoppedClock();
     beforeEach(async () => {
       files = await makeAwsFiles();
       files.setEnvironment({
