@@ -9,6 +9,7 @@ import type { ExceptionOffer } from '../../../src/cluster/findings/widerExceptio
 import { problemCode } from '../../../src/vscode/problems/problemSource';
 import { clusterStory } from '../../fixtures/cluster/clusterStory';
 import { userList } from '../../fixtures/listings';
+import { avoidMidnight } from '../../host/avoidMidnight';
 import { acceptQuestions, stubPrompt, restorePrompts } from '../answers';
 import {
   activeEditor,
@@ -53,6 +54,8 @@ describe('the audit of open logs', () => {
     await vscode.window.showTextDocument(first, { preview: false });
     await until('the attack is found', () => findingOf(first, attack) !== undefined);
   });
+  // The dates of an exception count from today.
+  beforeEach(() => avoidMidnight());
   afterEach(async () => {
     restorePrompts();
     await resetSettings();

@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditLog, loginOf } from '../../extension/auditTexts';
+import { avoidMidnight } from '../../host/avoidMidnight';
 import { until } from '../../host/until';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
@@ -98,6 +99,8 @@ for (const origin of ['Live', 'a growing file'] as const) {
 
     it('keeps the element of a fold that grows, and applies a filter that was redrawn', async () => {
       await explore();
+      // No fold spans two days.
+      await avoidMidnight();
       await arrive('again');
       const row = await explorer.row('again').elementHandle();
       await arrive('again');

@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { labEntries, labHsm } from '../../fixtures/labStreams';
 import { documentedPage } from '../../fixtures/printedForms';
+import { avoidMidnight } from '../../host/avoidMidnight';
 import { until } from '../../host/until';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
@@ -186,6 +187,8 @@ describe('the tab of a stream', () => {
   });
 
   it('separates live events from earlier ones with a “New since” row', async () => {
+    // No fold spans two days.
+    await avoidMidnight(60_000);
     const entries = labEntries(Date.now() - 60_000, 10);
     seed(labHsm(1), entries.slice(0, 8));
     listHsms(labHsm(1));
