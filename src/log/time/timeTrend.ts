@@ -1,7 +1,11 @@
-import { secondMs } from './units';
+import { dayMs, halfYearMs, secondMs } from './units';
 
 /** How far out of order threads may print their times. */
 export const maxJitterMs = 1000;
+/** Between dates without a year, a longer step could as well be one in the other direction. */
+const maxYearlessStepMs = 90 * dayMs;
+/** What a step of less than a second is worth. One that may be jitter needs another to confirm it. */
+const smallStepWeights = { sure: 2, mayJitter: 1 } as const;
 
 /** Counts in which direction times move. */
 export class TimeTrend {
@@ -12,6 +16,9 @@ export class TimeTrend {
   spanMs = 0;
   last = NaN;
   private isLastCoarse = false;
+  /** The last time with a fraction, even if it was not counted. */
+  private lastExact = NaN;
+  private smallStepBalance = 0;
 
   get isFalling(): boolean {
     return this.falls > 0 && this.rises === 0;
@@ -21,8 +28,13 @@ export class TimeTrend {
     return this.rises > 0 && this.falls === 0;
   }
 
+  /** Whether the steps of less than a second mostly rise. */
+  get risesWithinSeconds(): boolean {
+    return this.smallStepBalance >= smallStepWeights.sure;
+  }
+
   /**
-   * @param mayJitter whether a small step says nothing
+   * @param mayJitter whether a small step is no fall or rise
    * @param isExact false if a whole second may stand for any time within it
    */
   add(time: number, mayJitter: boolean, isExact: boolean): void {
@@ -30,6 +42,7 @@ export class TimeTrend {
     const isCoarse = !isExact && time === wholeMs;
     const isSameSecond = this.last >= wholeMs && this.last < wholeMs + secondMs;
     if (Number.isNaN(time) || (isSameSecond && isCoarse)) return;
+    if (!isCoarse) this.weighSmallStep(time, mayJitter);
     if (mayJitter && Math.abs(time - this.last) < maxJitterMs) return;
     const stepMs = isSameSecond && this.isLastCoarse ? 0 : time - this.last || 0;
     if (stepMs > 0) this.rises++;
@@ -38,5 +51,21 @@ export class TimeTrend {
     this.spanMs += stepMs;
     this.last = time;
     this.isLastCoarse = isCoarse;
+  }
+
+  /** Like `add`, in the year that is nearest to the last time, so that January follows December. */
+  addWithoutYear(time: number, mayJitter: boolean): void {
+    const date = new Date(time);
+    const years = Math.round((this.last - time) / (2 * halfYearMs)) || 0;
+    const nearest = date.setUTCFullYear(date.getUTCFullYear() + years);
+    if (Math.abs(nearest - this.last) > maxYearlessStepMs) this.last = nearest;
+    this.add(nearest, mayJitter, true);
+  }
+
+  private weighSmallStep(time: number, mayJitter: boolean): void {
+    const stepMs = time - this.lastExact;
+    const weight = mayJitter ? smallStepWeights.mayJitter : smallStepWeights.sure;
+    if (Math.abs(stepMs) < maxJitterMs) this.smallStepBalance += Math.sign(stepMs) * weight;
+    this.lastExact = time;
   }
 }

@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../collections/slices';
 import { formatBytes } from '../../text/quantities';
 import { maxJitterMs, TimeTrend } from '../../time/timeTrend';
-import { dayMs, halfYearMs, minuteMs } from '../../time/units';
+import { dayMs, minuteMs, secondMs } from '../../time/units';
 import type { ClientFailure } from '../clientFailures';
 import { readLineStamp } from '../lines/lineTimes';
 import type { ClientPiece } from './clientPiece';
@@ -19,8 +19,6 @@ const journalPrefix =
   /^(?:(\S{3,6} +\d\d? [\d:.]{8,15}) \S+ \S+|(?:\w{3} \S+ \S+ \S+|\d\S+) \S+ \S+\]):\s/;
 /** The journal indents the further lines of a message by the width of its prefix. */
 const journalIndent = ' '.repeat(20);
-/** Between dates without a year, a longer step could as well be one in the other direction. */
-const maxJournalStepMs = 90 * dayMs;
 /** A log without a line of the journal among that many falling times is no journal. */
 const maxFallsBeforeJournal = 1000;
 const zeroFraction = /:\d\d[.,]000|\d{10}\.?000/;
@@ -46,15 +44,16 @@ export class LogOrder<Extra = undefined> {
   /** The bytes that may be kept. */
   private limit = maxUndecidedBytes;
   private readonly printed = new TimeTrend();
-  /** A console sorts by the time beside a line. Threads may print theirs slightly out of that order. */
+  /** The times that a console or the journal puts beside the lines. Threads may print theirs slightly out of that order. */
   private readonly wrapped = new TimeTrend();
-  /** The journal's times may lack a year and a zone, so they are compared only with each other. */
-  private readonly journal = new TimeTrend();
   /** Like `printed`, without the times that rows may have from the journal or a wrapper. */
   private readonly own = new TimeTrend();
+  private isJournal = false;
   private isSearchResult = false;
   /** That of the last printed time that was counted. */
   private thread = NaN;
+  /** That of the last own time with a fraction; NaN if an application printed it. */
+  private ownThread = NaN;
   /** Whether a thread's time has fallen between two records that were sorted by the same time. */
   private hasReversedTie = false;
 
@@ -105,7 +104,6 @@ export class LogOrder<Extra = undefined> {
     const { falls, rises, deepestFallMs } = this.printed;
     if (this.isReversed || this.isSavedInOrder) return undefined;
     if (this.isFalling) return { sentence: tooLargeMessage(this.limit), isRefusal: false };
-    if (this.journal.isRising && !this.hasRisen) return undefined;
     if (this.isSearchResult && this.wrapped.isRising && !this.hasReversedTie) return undefined;
     // Each stream of a result may be in order, with a step back to the next.
     if (this.isSearchResult && 2 * falls > rises)
@@ -116,39 +114,37 @@ export class LogOrder<Extra = undefined> {
   }
 
   get hasRisen(): boolean {
-    const isJournalOpen = !Number.isNaN(this.journal.last) && this.journal.rises === 0;
-    return this.printed.rises > 0 && this.wrapped.rises > 0 && !isJournalOpen;
+    return this.printed.rises > 0 && this.wrapped.rises > 0;
   }
 
   private get isFalling(): boolean {
-    const { journal, own } = this;
-    const onlyRises = own.isRising && (this.printed.isRising || !Number.isNaN(journal.last));
+    const { printed, wrapped, own, isJournal } = this;
+    const onlyRises = own.isRising && (printed.isRising || isJournal);
     if (this.hasRisen || (onlyRises && own.spanMs > maxJitterMs)) return false;
-    if (journal.isFalling && own.rises <= own.falls) return true;
-    // The journal's local time steps back when summer time ends.
-    if (journal.isRising) return own.isFalling && own.spanMs < -maxJitterMs;
-    return this.wrapped.isFalling || (this.printed.isFalling && !this.isSavedInOrder);
+    // A single fall is a clock that was set back, if the fractions of a second rise around it.
+    const fractionsRise = own.risesWithinSeconds || wrapped.risesWithinSeconds;
+    if (isJournal && wrapped.falls === 1 && fractionsRise) return false;
+    return wrapped.isFalling || (printed.isFalling && !this.isSavedInOrder);
   }
 
   /** Whether the wrapper's times only rise, and the printed ones fall no more than those of two threads may. */
   private get isSavedInOrder(): boolean {
-    const { printed, wrapped } = this;
-    const isJitter = printed.rises === 0 && printed.falls * printed.deepestFallMs < maxJitterMs;
-    return isJitter && wrapped.isRising;
+    const { falls, rises, deepestFallMs } = this.printed;
+    if (!this.wrapped.isRising || rises > 0) return false;
+    // In `journalctl -r`, the journal's local time rises where summer time ended, but the lines' own times fall.
+    return falls * deepestFallMs < maxJitterMs || (this.isJournal && !this.own.isFalling);
   }
 
   private addTimes(piece: ClientPiece): void {
-    const { printed, wrapped } = this;
-    const { times, threads } = piece.columns;
-    const { isSearchResult, hasTimedRecords } = piece.form;
+    const { times } = piece.columns;
     const { links } = piece.rows;
     // To save time, the text of a line is read only while the direction is open.
     let isOpen = this.held !== undefined;
     let isTimed = false;
     for (let row = 0; row < times.length; row++) {
+      const { isJournal, printed } = this;
       const link = links[row] ?? 0;
       const time = times[row] ?? NaN;
-      const isJournal = !Number.isNaN(this.journal.last);
       isOpen &&= !this.hasRisen && (isJournal || printed.falls < maxFallsBeforeJournal);
       const line = isOpen && (isJournal || !Number.isNaN(time)) ? readLineStart(piece, row) : '';
       if (isJournal && line.startsWith(journalIndent)) {
@@ -162,37 +158,39 @@ export class LogOrder<Extra = undefined> {
       isTimed = true;
       // A time of day that falls far, or past midnight, was put on the next day.
       if ((link & RowLink.inheritsDate) !== 0 && time - printed.last > dayMs / 2) continue;
-      const thread = threads[row] ?? 0;
-      const isOtherThread = thread !== this.thread;
-      const hasFallen = time < printed.last;
-      // In a file, one thread may overtake another. A search engine has sorted by times of its own.
-      const isOvertaken = isOtherThread && hasFallen && !hasTimedRecords;
-      const isExact = isOpen && zeroFraction.test(line);
-      const isRecord = piece.sample(row).kind === 'record';
-      printed.add(time, isOvertaken || (isOtherThread && isSearchResult), isExact || isRecord);
-      if (printed.last === time) this.thread = thread;
-      if (!isOpen && printed.rises > 0 && wrapped.rises > 0 && !isSearchResult) continue;
-      const wrapperMs = piece.wrapperTimeMs(row);
-      this.hasReversedTie ||= hasFallen && !isOtherThread && wrapperMs === wrapped.last;
-      wrapped.add(wrapperMs, isOvertaken, isExact);
-      const [prefix, yearless] = journalPrefix.exec(line) ?? [];
-      if (yearless !== undefined) this.addJournalTime(readDateMs(yearless, piece), isOvertaken);
-      else if (prefix !== undefined) this.journal.add(wrapperMs, isOvertaken, true);
-      else if (hasTimedRecords && !isRecord) continue;
-      const isOwn = isRecord || prefix === undefined;
-      const ownMs = isOwn ? time : readDateMs(line.slice(prefix.length), piece);
-      this.own.add(ownMs, isOtherThread || !isRecord, isExact || isRecord);
+      this.addRecord(piece, row, line);
     }
   }
 
-  /** Moves a time to the year that is nearest to the last one, so that January follows December. */
-  private addJournalTime(timeMs: number, mayJitter: boolean): void {
-    const { journal } = this;
-    const date = new Date(timeMs);
-    const years = Math.round((journal.last - timeMs) / (2 * halfYearMs)) || 0;
-    const nearestMs = date.setUTCFullYear(date.getUTCFullYear() + years);
-    if (Math.abs(nearestMs - journal.last) > maxJournalStepMs) journal.last = nearestMs;
-    else journal.add(nearestMs, mayJitter, true);
+  /** @param line the start of the row's line, or empty once the direction is known */
+  private addRecord(piece: ClientPiece, row: number, line: string): void {
+    const { printed, wrapped, own } = this;
+    const { isSearchResult, hasTimedRecords } = piece.form;
+    const time = piece.columns.times[row] ?? NaN;
+    const thread = piece.columns.threads[row] ?? 0;
+    const isOtherThread = thread !== this.thread;
+    const hasFallen = time < printed.last;
+    // In a file, one thread may overtake another. A search engine has sorted by times of its own.
+    const isOvertaken = isOtherThread && hasFallen && !hasTimedRecords;
+    const isExact = line !== '' && zeroFraction.test(line);
+    const isRecord = piece.sample(row).kind === 'record';
+    printed.add(time, isOvertaken || (isOtherThread && isSearchResult), isExact || isRecord);
+    if (printed.last === time) this.thread = thread;
+    if (line === '' && this.hasRisen && !isSearchResult) return;
+    const [prefix, yearless] = journalPrefix.exec(line) ?? [];
+    const wrapperMs =
+      yearless === undefined ? piece.wrapperTimeMs(row) : readDateMs(yearless, piece);
+    this.hasReversedTie ||= hasFallen && !isOtherThread && wrapperMs === wrapped.last;
+    this.isJournal ||= prefix !== undefined;
+    const mayJitter = isOvertaken && (prefix === undefined || wrapperMs < wrapped.last);
+    if (yearless !== undefined) wrapped.addWithoutYear(wrapperMs, mayJitter);
+    else wrapped.add(wrapperMs, mayJitter, isExact || prefix !== undefined);
+    if (prefix === undefined && hasTimedRecords && !isRecord) return;
+
+    const ownMs =
+      isRecord || prefix === undefined ? time : readDateMs(line.slice(prefix.length), piece);
+    own.add(ownMs, !isRecord || thread !== this.ownThread, isExact || isRecord);
+    if (ownMs % secondMs > 0) this.ownThread = isRecord ? thread : NaN;
   }
 
   private release(): void {

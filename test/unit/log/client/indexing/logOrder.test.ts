@@ -96,6 +96,39 @@ describe('the order of a journal', () => {
   });
 });
 
+describe('the order of a journal whose time falls once', () => {
+  const first = journal('Mar 02 09:00:01', connecting('09:00:01.100'));
+  const setBack = journal('Mar 02 08:55:01', connected('08:55:01.500'));
+  const byThread = (time: string, thread: number): string =>
+    journal('Mar 02 09:00:01', sdk(`09:00:01.${time}`, 'Up', thread));
+
+  it('is that of the file if the times of one thread rise within a second', () => {
+    const between = journal('Mar 02 09:00:01', 'health check slow');
+    const lines = [first, between, journal('Mar 02 09:00:01', connecting('09:00:01.300')), setBack];
+    const { isReversed, orderDoubt } = read(lines);
+    assert.equal(isReversed, false);
+    assert.match(orderDoubt!.sentence, /connection is older than every attempt/);
+  });
+
+  it('is that of the file if the times of several threads rise twice', () => {
+    assert.equal(read([first, byThread('200', 3), byThread('300', 4), setBack]).isReversed, false);
+  });
+
+  it("is that of the file if the journal's own fractions rise", () => {
+    const lines = [
+      journal('Mar 02 09:00:01.100000', connecting('09:00:01.100')),
+      journal('Mar 02 09:00:01.102000', sdk('09:00:01.099', 'Overtaken', 3)),
+      journal('Mar 02 08:55:01.500000', connected('08:55:01.500')),
+    ];
+    assert.equal(read(lines).isReversed, false);
+  });
+
+  it('is reversed if nothing rises, or one thread may have overtaken another', () => {
+    assert.equal(read([first, setBack]).isReversed, true);
+    assert.equal(read([first, byThread('200', 3), setBack]).isReversed, true);
+  });
+});
+
 describe('a time without a fraction', () => {
   it('is not before another time in its second, unlike one with a fraction of zero', () => {
     const isReversed = (time: string): boolean =>
