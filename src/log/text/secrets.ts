@@ -92,12 +92,28 @@ const firstWord = String.raw`(?!CKR_|\*{4})[^\s"'“‘\x60\\;]+`;
 /** A word that may continue it: no option, path, operator, other setting, code or known program. */
 const laterWord = String.raw` +(?![-/|&<>\\^\x60]|\.\/|[^\s;]*=|CKR_|Cfm\d|cloudhsm|(?:java|node|python3?|openssl|keytool|sudo)\b|pkcs11)`;
 
+/** A function or code of PKCS #11 or of the HSM, or an exception. Its case sets it apart from a password. */
+const failureName = [
+  'C_(?:Init|Final|Get|Set|Open|Close|Log|Create|Copy|Destroy|Find|En|De|Digest|Sign|Verify|Generate|Wrap|Unwrap|Seed|Wait)[A-Za-z]{0,24}',
+  String.raw`Cfm\d[A-Z][A-Za-z]{2,32}`,
+  String.raw`CK[A-Z]_[A-Z][A-Z\d_]{1,48}`,
+  '(?:CN|RET|ERR|HSM_ERROR)_[A-Z_]{2,48}',
+  String.raw`(?:(?:javax?|com|org|sun|software)\.(?:[a-z]\w{0,32}\.){1,8})?(?:PKCS11|[A-Z])[A-Za-z]{0,48}(?:Exception|Error|Failure)`,
+  String.raw`0x(?:0{4}[\dA-Fa-f]{4,12}|[\dA-Fa-f]{1,3})`,
+].join('|');
+/** Such names and the punctuation between them, up to an escaped quote or line break: `C_Login()`, `failed(0xa0)`. */
+const failureWords = String.raw`[([]?(?:(?:${failureName}|(?:PKCS|pkcs)#?11|failed|error)(?![\w#])(?:[()[\]:,;.=/…]|\\{1,16}u003d){0,3}){1,4}(?:$|\\+(?:[nrt"]|u0022|u00$))`;
+
 /** In a list as Java prints it, which has no quotes. Prose may list options too, but has no open bracket. */
 const listedValue = String.raw`(?!--?[a-z-]+[,\]]|\\*["'])(?:(?=\S{1,256}[,\]])|(?<=\[[^\]]{0,512}))(?:.{1,256}?(?=, |\](?![^\s"\\,.:;)}\]])|"(?:,"|\}))|\S+(?<!:)(?!\S))`;
+/** `2223`, `127.0.0.1:8080:80/tcp` */
+const listedPort = String.raw`(?:[\d.]{7,15}:)?\d{1,5}(?::\d{1,5})?(?:\/(?:tcp|udp))?[,\]]`;
+/** Where the option takes no password. A build tool or container may pass a later `-p` on to another program. */
+const otherListedOption = String.raw`(?:mkdir|\[(?:[\w/.-]{0,64}\/)?(?:cp|ps|java)), -p, |\b(?:(?:mvn|gradle)w?|grep|scp|rsync|docker, run)(?:\.cmd|\.bat)?, (?:(?:-[^\s\]]{1,64}|clean|install|package|verify|test|deploy), ){0,8}-P, `;
 /** A character of Base64, which a URL or JSON may have escaped. */
 const base64 = String.raw`(?:[A-Za-z\d+/=]|%[23][BDFbdf]|\\\/|\\u00[23][BDbd])`;
 /** Rules out what only looks like Base64: a handle, a path, or a name such as `UserLoginFailure`. */
-const noIdentifier = String.raw`(?!(?:0x[\dA-Fa-f]{1,64}|[a-z]{0,16}(?:[A-Z/][a-z]{2,16}\d{0,4}){2,8}[A-Z]{0,3})(?!${base64}))`;
+const noIdentifier = String.raw`(?!(?:0x[\dA-Fa-f]{1,64}|[a-z]{0,16}(?:[A-Z/][a-z]{2,16}\d{0,4}|PKCS\d\d?|AWS|HSM|PEM|No){2,8}[A-Z]{0,3})(?!${base64}))`;
 /** What a logger or syslog makes of the line breaks of PEM. */
 const pemBreak = String.raw`(?:[\s,|]|\\{1,8}[nr]|#01[25]|&#(?:1[03]|x[ADad]);|<br ?\/?>){0,64}`;
 const pemHeaders = String.raw`Proc-Type: 4,ENCRYPTED${pemBreak}DEK-Info: [\w-]{1,32},`;
@@ -263,17 +279,22 @@ export const secretPatterns = {
   // The rest come last for the same reason.
   // [jarsigner, -storepass, …, app.jar], [loginHSM, CO, admin, …]
   unquotedList: new RegExp(
-    String.raw`((?:\[|, )(?:--?${wholeName}, (?<!-hpswd, )|-p, (?<!mkdir, -p, )(?![\d:]{1,11}[,\]])|${userCommand}, ${userType}, [^\s,]+, ))${listedValue}`,
+    String.raw`((?:\[|, )(?:--?${wholeName}, (?<!-(?:hpswd|file|path|stdin), )|${userCommand}, ${userType}, [^\s,]+, ))${listedValue}`,
     'gi',
+  ),
+  // [pkpspeed, -p, …], [sqlcmd, -P, …]
+  shortOptionInUnquotedList: new RegExp(
+    String.raw`((?:\[|, )-[pP], )(?<!${otherListedOption})(?!${listedPort})${listedValue}`,
+    'g',
   ),
   // with password …, if the word has a digit or a symbol other than the punctuation around it
   afterWithPassword: new RegExp(
-    String.raw`(\bwith (?:the )?(?:password|passphrase|pin)[ \t]+)(?!(?:[a-z]{0,64}[:,=([])?CK[RU]_[A-Z_]+\b|failed!?(?![^\s"\\])|\*{4}|\\|[=|–—-]+>?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`,
+    String.raw`(\bwith (?:the )?(?:password|passphrase|pin)[ \t]+)(?!(?:[a-z]{0,64}[:,=([])?CK[RU]_[A-Z_]+\b|failed!?(?![^\s"\\])|\*{4}|\\|[=|–—-]+(?:>|\\{1,16}u003e)?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`,
     'gi',
   ),
   // AWS_SESSION_TOKEN=…, "SessionToken": "…", X-Amz-Security-Token: …
   sessionToken: new RegExp(
-    String.raw`((?:session[_-]?|security[_-])token(?:[\s"'\\:=,>(\]]|\bvalue\b){1,32})(?!\w{1,64}(?:\.java|Exception|TokenId)\b|\d{4}-\d\d-\d\d)(?=[a-z]{0,20}[\d+/%]|[a-z]{20})(?:${base64}|[_.-]){8,}`,
+    String.raw`((?:session[_-]?|security[_-])token(?:[\s"'\\:=,>(\]]|\bvalue\b){1,32})(?!\w{1,64}(?:\.java|Exception|TokenId)\b|\d{4}-\d\d-\d\d|(?<=\()[\w/.-]{1,200}\.[a-z]{1,5}:[\d*])(?=[a-z]{0,20}[\d+/%]|[a-z]{20})(?:${base64}|[_.-]){8,}`,
     'gi',
   ),
   // Under any other name, by how the tokens of AWS STS begin
@@ -289,7 +310,19 @@ export const secretPatterns = {
 };
 const secrets = Object.values(secretPatterns);
 
-const loginOption = secretAfter(String.raw`\s-p\s*`, 'g');
+const onlyFailureWords = new RegExp(`^${failureWords}`);
+/** What stays visible where a pattern goes only by the words before it. */
+const harmlessValues: ReadonlyMap<RegExp, RegExp> = new Map([
+  [secretPatterns.unquotedList, onlyFailureWords],
+  [secretPatterns.shortOptionInUnquotedList, onlyFailureWords],
+  // with password & token, with pin 3 times
+  [secretPatterns.afterWithPassword, new RegExp(`^(?:..?$|${failureWords})`)],
+  // A token is random, unlike `SignatureDoesNotMatch` or a path.
+  [secretPatterns.sessionToken, new RegExp(`^(?:(?:[A-Z/][a-z]{2,16}){2,8}$|${failureWords})`)],
+]);
+
+/** Not in a list, where the mask would take the comma for the password. */
+const loginOption = secretAfter(String.raw`\s-p(?!, )\s*`, 'g');
 
 /**
  * Masks passwords, PINs, private keys and session tokens in text from a command, an environment, a configuration or a
@@ -324,7 +357,11 @@ const nameInText = new RegExp(String.raw`${name}[\s:=]`, 'i');
 
 /** A quoted error can begin like a setting: `credentials: login failed: …`, `SecretKey 0x1c not found`. */
 const errorAfterName =
-  /^[\w.-]+(?:: \S+ .*\bCKR_|(?<!pass(?:word|phrase|wd)?|ps?wd|pin)(?:: .*\b(?:fail(?:ed|ure)|error|cannot|unable|incorrect|invalid|not)\b| 0x[\da-f]{1,16} ))/i;
+  /^[\w.-]+(?:(?<!pass(?:word|phrase|wd)?|ps?wd|pin)(?:: .*\b(?:fail(?:ed|ure)|error|cannot|unable|incorrect|invalid|not|denied|locked|timed out)\b| 0x[\da-f]{1,16} )|(?<=key) \d{1,20} |(?<=factory|provider|callback) | \d\d? [a-z])/i;
+/** `PIN C_Login failed`, `pin: … gave CKR_PIN_INCORRECT` */
+const failureAfterName = new RegExp(
+  String.raw`^[\w.-]+(?:: \S+ .*\bCKR_|(?:: (?:.*[ (])?| )(?:${failureName})(?:\(\))?[:,.)]?(?!\S))`,
+);
 const secretsInErrors = secrets.filter(
   (one) => one !== secretPatterns.configurationLine && one !== secretPatterns.settingWithoutEquals,
 );
@@ -338,7 +375,7 @@ function hasClue(text: string): boolean {
 
 function maskWithStrings(line: string, above: string, depth: number): string {
   if (above === '' && !hasClue(line)) return line;
-  const isError = depth > 0 && errorAfterName.test(line);
+  const isError = depth > 0 && (errorAfterName.test(line) || failureAfterName.test(line));
   const masked = maskInContext(line, above, isError ? secretsInErrors : secrets);
   if (!line.includes('\\') && !(line.includes('"') && nameInText.test(line))) return masked;
   return maskQuotedStrings(line, masked, (text, hadEscapes) => {
@@ -376,8 +413,16 @@ function maskLine(text: string, patterns = secrets): string {
   const line = library.test(text) ? text.replace(pinShape, maskPin) : text;
   if (!clue.test(line)) return line;
   let result = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${mask}`) : line;
-  for (const pattern of patterns) result = result.replace(pattern, `$1${mask}`);
+  for (const pattern of patterns) result = maskMatches(result, pattern);
   return result;
+}
+
+function maskMatches(line: string, pattern: RegExp): string {
+  const harmless = harmlessValues.get(pattern);
+  if (harmless === undefined) return line.replace(pattern, `$1${mask}`);
+  return line.replace(pattern, (found: string, kept: string) =>
+    harmless.test(found.slice(kept.length)) ? found : kept + mask,
+  );
 }
 
 /** How a line announces a secret on the next one. */

@@ -53,6 +53,7 @@ const examples: Record<PatternName, string> = {
   escapedSpaces: 'HSM_PASSWORD=****\\ hunter22',
   restOfCmdSet: 'set HSM_PASSWORD=**** hunter22',
   unquotedList: '[jarsigner, -storepass, hunter22 hunter22, app.jar]',
+  shortOptionInUnquotedList: '[sqlcmd, -P, hunter22, -Q]',
   afterWithPassword: 'Login failed with password hunter22',
   sessionToken: 'AWS_SESSION_TOKEN=hunter22/hunter22==',
   bareSessionToken: '"Token": "IQoJb3JpZ2luhunter22"',
@@ -118,6 +119,28 @@ const harmless = [
   'Login with password failed\nline2',
   'Give --user, --password, or a file',
   '[docker, run, -p, 8080:80, --password-stdin, --rm]',
+  '[mvn, -P, prod]',
+  '[./mvnw, clean, install, -DskipTests, -P, prod,fips]',
+  '[/bin/cp, -p, /opt/cloudhsm/etc/a.cfg, /tmp]',
+  '[docker, run, -p, 127.0.0.1:2223:2223/tcp, app]',
+  '[app, --password-file, /run/hsm]',
+  '[--pin, CKR_PIN_INCORRECT]',
+  'Login with pin C_Login',
+  'Login with pin C_Login() failed',
+  'Login with pin C_Login\nline2',
+  'Login with pin C_Login=CKR_PIN_INCORRECT',
+  'Login with pin pkcs11: 0xA0: CKR_PIN_INCORRECT',
+  'Login with pin Cfm3LoginHSM returned 0xa3',
+  'Login with password failed(0x000000a0)',
+  'Login with password RET_USER_LOGIN_FAILURE',
+  'Login with password javax.security.auth.login.FailedLoginException: no user',
+  'Login with password & token',
+  'Login with password -> failed',
+  'GetSessionToken: SignatureDoesNotMatch',
+  'sessionToken 0x00000000001c0a12 is closed',
+  'at getSessionToken (/app/node_modules/sts/index.js:12:3)',
+  'expected -----BEGIN PRIVATE KEY----- PKCS8EncodedKeySpec',
+  'expected -----BEGIN PRIVATE KEY-----\nCaused by: PKCS11RuntimeException',
   'AWS_SESSION_TOKEN is not set, sessionToken: undefined',
   'expected -----BEGIN PRIVATE KEY----- but got CKR_DATA_INVALID\nInvalidKeySpecException',
   `-----BEGIN CERTIFICATE-----\n${keyLine}\n-----END CERTIFICATE-----`,
@@ -156,6 +179,11 @@ describe('a quoted string', () => {
       ['pin: hunter22 gave CKR_PIN_INCORRECT', 'pin: **** gave CKR_PIN_INCORRECT'],
       ['credentials: hunter22 is incorrect', 'credentials: **** is incorrect'],
       ['SecretKey 0x00000000001c0a12 not found'],
+      ['SecretKey 262151 not found'],
+      ['PIN C_Login failed'],
+      ['pass 2 complete'],
+      ['pin: hunter22 gave UserLoginFailure', 'pin: **** gave UserLoginFailure'],
+      ['secrets: hunter22 was denied', 'secrets: **** was denied'],
       ['password: this is not hunter22', 'password: ****'],
       ['passwd: my hunter22 is not it', 'passwd: ****'],
       ['with password cku_hunter22', 'with password ****'],
@@ -174,6 +202,22 @@ describe('a private key or another secret without the name of a password', () =>
       maskSecrets('with password\thunter22(CKR_PIN_INCORRECT)'),
       'with password\t****(CKR_PIN_INCORRECT)',
     );
+  });
+
+  it('is masked if it only resembles a function, a code or an error', () => {
+    for (const word of ['C_Hunter', 'c_login', 'C_Login22', '0xdeadbeef', 'Hunter2Error', 'error!'])
+      for (const text of ['with pin %', '[keytool, -storepass, %]', '[sqlcmd, -P, %]'])
+        assert.equal(maskSecrets(text.replace('%', word)), text.replace('%', '****'));
+  });
+
+  it('is masked in a list with the arguments of loginHSM', () => {
+    const command = '[key_mgmt_util, singlecmd, loginHSM, -u, CU, -s, app, -p';
+    assert.equal(maskSecrets(`${command}, hunter22, listUsers]`), `${command}, ****, listUsers]`);
+  });
+
+  it('is masked in a list whose first program passes it on to another', () => {
+    for (const start of ['mvn, exec:java, -p', 'docker, run, db, -P', 'pkpspeed, -s, java, -p'])
+      assert.equal(maskSecrets(`[${start}, hunter22]`), `[${start}, ****]`);
   });
 
   it('is masked up to the end of the key', () => {
