@@ -83,6 +83,8 @@ export function openClientFile(
     // A JSON document on one line has no lines to match.
     if (!/[\r\n]/.test(text)) return undefined;
     const reader = new ClientReader(text, mark, matchers);
+    // Indented JSON is cut into records from its beginning, so its parts cannot be matched apart.
+    if (reader.form.layout !== 'lines') return undefined;
     async function* pieces(): AsyncGenerator<ClientPiece, void, undefined> {
       try {
         // A caller that only looks at the beginning starts no threads.
@@ -116,8 +118,7 @@ async function* readAfterHead(
     reader.rewind(),
     file.size,
     {
-      workers:
-        reader.form.layout === 'lines' ? Math.min(availableParallelism() - 1, maxWorkers) : 0,
+      workers: Math.min(availableParallelism() - 1, maxWorkers),
       ahead: partsAhead,
       ...options,
     },

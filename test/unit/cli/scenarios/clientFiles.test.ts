@@ -5,12 +5,14 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { ClientFailures } from '../../../../src/log/client/clientFailures';
+import { beginsClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import type { ClientPiece } from '../../../../src/log/client/indexing/clientPiece';
 import { ClientReader } from '../../../../src/log/client/indexing/clientReader';
 import { LineMatchers } from '../../../../src/log/client/indexing/lineMatcher';
 import { detectClientFileForm } from '../../../../src/log/client/indexing/rowTexts';
 import { readClientLog } from '../../../../src/sources/files/clientFile';
-import { openClientFile } from '../../../../src/sources/files/clientPieces';
+import { openClientFile, streamClientLog } from '../../../../src/sources/files/clientPieces';
+import { openLog } from '../../../../src/sources/files/openLog';
 import { clientLogLines, clientRecord, containerLines } from '../../../fixtures/clientLines';
 import { seededRandom } from '../../../../generators/sample/random';
 import { runCommand } from '../fakeIo';
@@ -91,8 +93,8 @@ describe('a client log on the disk', () => {
     const describeRows = (piece: ClientPiece): string[] =>
       Array.from(piece.kinds, (_, row) => `${piece.timeMs(row)} ${piece.text(row)}`);
     const rows: string[] = [];
-    const source = openClientFile(file, new LineMatchers(), { workers: 0, partSize: 30_000 });
-    for await (const piece of source!.pieces([])) rows.push(...describeRows(piece));
+    const source = streamClientLog(await openLog(file, { isOtherLog: beginsClientLog }));
+    for await (const piece of source.pieces([])) rows.push(...describeRows(piece));
     const withoutPatterns = new LineMatchers();
     withoutPatterns.of(detectClientFileForm(json)).match = () => undefined;
     const reader = new ClientReader(json, 0, withoutPatterns);
