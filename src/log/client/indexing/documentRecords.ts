@@ -70,9 +70,11 @@ export class DocumentRecords {
   private groupBrokenRecords(text: string, { starts, ends, length }: Cuts): void {
     this.broken.clear();
     for (const [at, start] of [...starts, length].entries()) {
-      if (/[{}]/.test(text.slice(ends[at - 1] ?? 0, start + 1))) this.open = { timeMs: NaN };
-      const part = text.slice(start, ends[at] ?? start);
-      if (part.endsWith('}') || part === '') continue;
+      const end = ends[at] ?? start;
+      if (text[start] === '{' || /[{}]/.test(text.slice(ends[at - 1] ?? 0, start + 1)))
+        this.open = { timeMs: NaN };
+      if (text[end - 1] === '}' || end === start) continue;
+      const part = text.slice(start, end);
       if (isJsonLine(part))
         this.open.timeMs ||= toRowTimeMs(readLineStamp(part, this.form.clock, this.form.layout));
       this.broken.set(at, this.open);

@@ -123,19 +123,19 @@ export class LineDecoder {
 class RecordErrors {
   private readonly ids = new Set<string | undefined>();
   private isExplained = false;
-  private isPaired = false;
+  private readonly parts = new Set<WrappedRecord['part']>();
 
   /** @returns whether the line belongs to an error of an earlier member */
-  add(line: ClientLine, { isSibling = false, isPaired = false }: WrappedRecord): boolean {
+  add(line: ClientLine, { isSibling = false, part }: WrappedRecord): boolean {
     const id = findErrorId(line);
     if (id === undefined && lineRoleOf(line)?.is !== 'error') return false;
     const isExplained = explanationOf(line) !== undefined;
-    const isOther =
-      isExplained && this.isExplained && !this.ids.has(id) && !(isPaired && this.isPaired);
+    const isPaired = part !== undefined && this.parts.has(part === 'error' ? 'message' : 'error');
+    const isOther = isExplained && this.isExplained && !this.ids.has(id) && !isPaired;
     const isEcho = isSibling && this.ids.size > 0 && !isOther;
     this.ids.add(id);
     this.isExplained ||= isExplained;
-    this.isPaired ||= isPaired;
+    this.parts.add(part);
     return isEcho;
   }
 }

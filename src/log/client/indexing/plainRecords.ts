@@ -1,4 +1,4 @@
-import { parseJsonRecord } from '../lines/jsonRecord';
+import { hasMessageName, parseJsonRecord } from '../lines/jsonRecord';
 import { readLineStamp, toRowTimeMs } from '../lines/lineTimes';
 import { unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 import type { ClientFileForm } from './rowTexts';
@@ -7,10 +7,12 @@ type PlainRecord = Pick<WrappedRecord, 'source' | 'linesAbove'> & { readonly tim
 
 /** Learning a shape costs about as much as parsing this many records. */
 const missesToLearn = 64;
+/** A log usually mixes a few kinds of record. */
+const maxShapes = 4;
 
 /** Finds the time and source of records that say nothing of the client. One with a known shape is not parsed. */
 export class PlainRecords {
-  private known: { readonly shape: RegExp; readonly record: WrappedRecord } | undefined;
+  private known: { readonly shape: RegExp; readonly linesAbove: number | undefined }[] = [];
   private misses = 0;
 
   constructor(private readonly form: ClientFileForm) {}
@@ -18,16 +20,20 @@ export class PlainRecords {
   /** Undefined unless it has exactly one line. */
   read(json: string): PlainRecord | undefined {
     const { clock, layout } = this.form;
-    const same = this.known?.shape.exec(json);
-    if (same) {
-      const timeMs = toRowTimeMs(readLineStamp(json, clock, layout));
-      return { timeMs, source: same[1], linesAbove: this.known?.record.linesAbove };
+    const timeMs = toRowTimeMs(readLineStamp(json, clock, layout));
+    for (const { shape, linesAbove } of this.known) {
+      const same = shape.exec(json);
+      if (same !== null) return { timeMs, source: same[1], linesAbove };
     }
     const [record, other] = unwrapRecords(json, layout);
     if (record === undefined || other !== undefined) return undefined;
+    const { source, linesAbove } = record;
     if (this.misses++ % missesToLearn === 0 && record.hasCopy !== true)
-      this.known = { shape: learnShape(json, record), record };
-    return { ...record, timeMs: toRowTimeMs(readLineStamp(json, clock, layout)) };
+      this.known = [{ shape: learnShape(json, record), linesAbove }, ...this.known].slice(
+        0,
+        maxShapes,
+      );
+    return { timeMs, source, linesAbove };
   }
 }
 
@@ -36,11 +42,12 @@ function learnShape(json: string, line: WrappedRecord): RegExp {
   const escape = (text: string): string => text.replace(/\W/g, '\\$&');
   let pattern = '^';
   let end = 0;
-  for (const { start, value, role } of parseJsonRecord(json).members) {
+  for (const member of parseJsonRecord(json).members) {
+    const { start, value, role } = member;
     let varying = role === undefined && !value.includes(' ') ? '[^\\s",{[]*' : escape(value);
     if (role === 'time') varying = '[\\d TZ:.+-]+';
     else if (role === 'source' && value === line.source) varying = '([!#-~]{1,256})';
-    else if (role === 'line' && start === line.start) varying = '[^"]+';
+    else if (hasMessageName(member) && start === line.start) varying = '[^"]+';
     pattern += escape(json.slice(end, start)) + varying;
     end = start + value.length;
   }

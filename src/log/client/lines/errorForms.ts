@@ -104,12 +104,21 @@ function classifyText(text: string, recordLevel?: string): ErrorForm | undefined
   if (frame.test(text)) return 'frame';
   if (javaException.test(text)) return 'exception';
   const printed = recordLevel ?? level.exec(text)?.slice(1).find(Boolean);
-  if (printed !== undefined && !errorLevel.test(printed))
-    return /^(?:W|40$)/i.test(printed) && hasTrouble(text) ? 'logged' : undefined;
+  if (printed !== undefined && !isErrorLevel(printed))
+    return mayReportError(printed) && hasTrouble(text) ? 'logged' : undefined;
   if (printed !== undefined) return 'logged';
   if (exception.test(text)) return 'exception';
   if (hasTrouble(text)) return 'printed';
   return /^\s/.test(text) ? 'indented' : undefined;
+}
+
+export function isErrorLevel(printed: string): boolean {
+  return errorLevel.test(printed);
+}
+
+/** Whether a line with this level can be an error: it has none, or that of an error or a warning. */
+export function mayReportError(printed: string | undefined): boolean {
+  return printed === undefined || isErrorLevel(printed) || /^(?:W|40$)/i.test(printed);
 }
 
 export function hasHsmName(text: string): boolean {
@@ -164,6 +173,12 @@ export function isErrorText(text: string, recordLevel?: string): boolean {
   return isErrorStart(classifyText(text, recordLevel));
 }
 
+/** Whether a text is a line of a stack trace. */
+export function isTraceText(text: string): boolean {
+  const form = classifyText(text);
+  return form === 'exception' || form === 'frame' || form === 'traceback';
+}
+
 function isErrorStart(form: ErrorForm | undefined): boolean {
   return form === 'logged' || form === 'exception' || form === 'printed';
 }
@@ -171,7 +186,12 @@ function isErrorStart(form: ErrorForm | undefined): boolean {
 /** Whether a line names PKCS #11, the provider, the SDK, a token or an HSM. */
 export function namesHsm(line: ClientLine): boolean {
   const text = textWithoutSource(line);
-  return hasHsmName(text) || (beginsError(line) && weakName.test(text) && !webWords.test(text));
+  return hasHsmName(text) || (beginsError(line) && hasWeakName(text));
+}
+
+/** Whether an error may be about the HSM although it does not name it. */
+export function hasWeakName(text: string): boolean {
+  return weakName.test(text) && !webWords.test(text);
 }
 
 /**

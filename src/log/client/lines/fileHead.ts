@@ -1,5 +1,5 @@
 /** What the beginning of a file tells about its JSON. */
-import { timeNames } from './jsonRecord';
+import { recordNames, timeNames } from './jsonRecord';
 import { isCsvExport } from './tableRows';
 
 /** Records are on `lines` of their own, in an `indented` or `compact` document, or indented and `mixed` with text. */
@@ -12,8 +12,7 @@ const exportStart =
 const compactStart = /^(?=[[{].{32768,}[\r\n]*$)(?!\{"error_code")(?:\{.{0,4096}?": ?)?\[ ?[[{]/;
 const timeLine = new RegExp(String.raw`^[ \t]*"(?:${timeNames})" ?: {0,2}"?\d{4}`, 'im');
 /** The message of an indented record, as from `aws logs tail --format json`. */
-const messageLine =
-  /^[ \t]*"(?:@?message|MESSAGE|log|msg|event|@mt?|_raw|timeUnixNano)" ?: {0,2}"(?!")/m;
+const messageLine = new RegExp(String.raw`^[ \t]*"(?:${recordNames})" ?: {0,2}"(?!")`, 'm');
 
 export function detectJsonLayout(head: string): JsonLayout {
   if (isIndentedExport(head)) return 'indented';

@@ -37,6 +37,11 @@ const roles = new Map(
   ),
 );
 export const timeNames = memberPaths.time.replaceAll(' ', '|');
+/** In this spelling, a name always holds a message. A `Message` is part of an error from AWS, and an `event` may be an id. */
+const messageNames = 'log|@?message|MESSAGE|msg';
+const messageName = new RegExp(`^(?:${messageNames})$`);
+/** Among other text, only JSON with one of these is taken for a record of a log. */
+export const recordNames = `${messageNames}|event|@mt?|_raw|timeUnixNano`;
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */
@@ -51,6 +56,8 @@ export interface RecordMember {
   readonly isListed: boolean;
   /** 0 for the record's own members. */
   readonly depth: number;
+  /** Set by the function of this name when it is first asked, because that is slow. */
+  isClientText?: boolean;
 }
 
 export interface JsonRecord {
@@ -72,6 +79,8 @@ const namedStart = new RegExp(`^${namedValue}`);
 export const quotedText = String.raw`"[^"\\\n]*"\]? +[^\s:,\]}]`;
 export const timeValue = String.raw`\d{10,19}(?:\.\d{1,9})?(?![\d-])|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[^"]{0,20}`;
 const timeStart = new RegExp(`^(?:${timeValue})`);
+/** A word, one of pino's numbers, or syslog's number for notice, info or debug. */
+const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
 
 /** Parses a record, a document of records, or any part of either. */
 export function parseJsonRecord(json: string): JsonRecord {
@@ -122,7 +131,7 @@ export function parseJsonRecord(json: string): JsonRecord {
 }
 
 /** The first of the least nested members that have this role and whose value matches `form`. */
-export function findMember(
+function findMember(
   { members }: JsonRecord,
   role: MemberRole,
   form: RegExp,
@@ -138,6 +147,10 @@ export function findRecordTime(record: JsonRecord): RecordMember | undefined {
   return findMember(record, 'time', timeStart);
 }
 
+export function findRecordLevel(record: JsonRecord): RecordMember | undefined {
+  return findMember(record, 'level', levelValue);
+}
+
 export function findRecordSource({ members }: JsonRecord): string | undefined {
   const rank = ({ name }: RecordMember): number => sources.indexOf(name.toLowerCase());
   return members
@@ -147,6 +160,10 @@ export function findRecordSource({ members }: JsonRecord): string | undefined {
 
 export function isMessage({ role, isString, depth }: RecordMember): boolean {
   return isString && depth === 0 && (role === 'line' || role === 'message' || role === 'body');
+}
+
+export function hasMessageName({ name }: RecordMember): boolean {
+  return messageName.test(name);
 }
 
 export function findMainMessage({ members }: JsonRecord): RecordMember | undefined {

@@ -5,12 +5,12 @@
 import { countLines } from '../../text/countLines';
 import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
-import { hasHsmName, isErrorText } from './errorForms';
+import { hasHsmName, isErrorLevel, isErrorText } from './errorForms';
 import { isLogRecord, isSearchResult, type JsonLayout } from './fileHead';
 import { stripHeaderTime } from './headerTime';
 import {
   findMainMessage,
-  findMember,
+  findRecordLevel,
   findRecordSource,
   findRecordTime,
   isContainerRecord,
@@ -23,16 +23,8 @@ import {
   type RecordMember,
 } from './jsonRecord';
 import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
-import {
-  chooseMessages,
-  findRecordLevel,
-  isClientText,
-  isForwarded,
-  isKnownError,
-  isLineMember,
-  isRoutineMessage,
-  listNamedMembers,
-} from './recordMessages';
+import { isClientText, isForwarded, isKnownError, isLineMember } from './recordMembers';
+import { chooseMessages, listNamedMembers } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
 
 /** A line as the client or the application wrote it. */
@@ -56,8 +48,8 @@ export interface WrappedRecord extends PrintedRecord {
   searched?: string | undefined;
   /** Whether it is in the same JSON record as the one before, but in a later member than the first. */
   isSibling?: boolean;
-  /** Whether it begins the message or the error of its record, which report one failure. */
-  isPaired?: boolean;
+  /** The part of its record that it begins. A message and an error report one failure, but two messages do not. */
+  part?: 'message' | 'error' | undefined;
   /** Whether its record has a copy of some line, which is left out. */
   hasCopy?: boolean;
   /** For the first line of a record: how far before `start` a copy begins that is left out. */
@@ -133,7 +125,7 @@ function unwrapLine(
   const hasMore = isInDocument && record.members.filter(({ depth }) => depth === 0).length > 2;
   const isAnswer = !isList && !hasMore && isAnswerJson(line);
   if (!isAnswer && (isInDocument || isMember || isList || hasLines(record))) {
-    const isCompact = layout === 'compact' || (isList && hasLines(record));
+    const isCompact = layout === 'compact' || (isList ? hasLines(record) : hasLineMember(record));
     const records = unwrapJson(record, isCompact ? 'compact' : 'lines');
     // Beside an evident line, the rest of the JSON is not searched.
     if (records.length > 1 && records.some(({ searched }) => searched === undefined))
@@ -144,15 +136,14 @@ function unwrapLine(
   return addOrigin(splitMergedRecords(line), record);
 }
 
+function hasLineMember({ members, nested }: JsonRecord): boolean {
+  return members.some(isLineMember) || nested.some(hasLineMember);
+}
+
 function hasLines(record: JsonRecord): boolean {
-  const { members, nested } = record;
   const main = findMainMessage(record);
-  return (
-    (main && (main.isListed || isLineMember(main))) === true ||
-    isForwarded(main) ||
-    members.some(isLineMember) ||
-    nested.some(hasLines)
-  );
+  if (main?.isListed === true || record.members.some(isLineMember)) return true;
+  return isForwarded(main) || record.nested.some(hasLines);
 }
 
 /** A message may have several lines, each of which may be JSON in turn, as FireLens forwards it. */
@@ -182,41 +173,39 @@ function splitMessage(
 /** The lines of a record and of those within it, in the order of the text. `isPart` means within a logged record. */
 function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): WrappedRecord[] {
   const isIndented = layout === 'indented' || layout === 'mixed';
-  const lines = new Set(record.members.filter(isLineMember));
+  const lines = record.members.filter(isLineMember);
   const isSkipped =
     isPart &&
     !isIndented &&
-    lines.size === 0 &&
+    lines.length === 0 &&
     !record.members.some((one) => isClientText(one) || isKnownError(one));
-  const hasEvidentLine = [...lines].some(
-    ({ role, value }) => role === 'line' || looksLikeClientLog(value),
-  );
-  const level = findRecordLevel(record);
-  const messages = isSkipped ? [] : chooseMessages(record, lines, isIndented);
-  const isHidden = layout === 'compact' && messages.every((one) => isRoutineMessage(one, level));
-  const members = (isHidden ? [] : messages).map(
-    ({ member, text, isNamed = false, isAboutHsm }, at) => {
-      const { start, value, role } = member;
-      // JSON in another member may be a request, with its cookies.
-      const mayBeRequest =
-        role !== 'line' && !isNamed && text.includes('{') && !isClientText(member);
-      const records = splitMessage(text, start, start + value.length, mayBeRequest);
-      const [first] = records;
-      if (first === undefined) return records;
-      first.isPaired ||= isMessage(member) || role === 'error';
-      first.isAboutHsm ??= isAboutHsm;
-      const isLevelled = level !== undefined && (role !== 'body' || isErrorText('', level));
-      if (isLevelled && (at === 0 || first.isPaired) && !ownLevel.test(first.text))
-        first.level ??= level;
-      return records;
-    },
-  );
+  const level = findRecordLevel(record)?.value;
+  const messages = isSkipped ? [] : chooseMessages(record, layout);
+  const members = messages.map(({ member, text, isNamed = false, isAboutHsm }, at) => {
+    const { start, value, role } = member;
+    // JSON in another member may be a request, with its cookies.
+    const mayBeRequest = role !== 'line' && !isNamed && text.includes('{') && !isClientText(member);
+    const records = splitMessage(text, start, start + value.length, mayBeRequest);
+    const [first] = records;
+    if (first === undefined) return records;
+    first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
+    first.isAboutHsm ??= isAboutHsm;
+    const isLevelled = level !== undefined && (role !== 'body' || isErrorLevel(level));
+    if (isLevelled && (at === 0 || first.part !== undefined) && !ownLevel.test(first.text))
+      first.level ??= level;
+    return records;
+  });
   const copies = members.length > 1 ? findCopiedLines(members) : undefined;
   let own =
     copies === undefined
       ? [...(members[0] ?? [])]
       : members.flat().filter((one) => !copies.has(one));
-  if (own[0] !== undefined) own[0].copyDistance = own[0].start - (members[0]?.[0] ?? own[0]).start;
+  const [head] = members[0] ?? [];
+  // A first line that is dropped as a copy leaves its place and its judgement to the one that stays.
+  if (own[0] !== undefined && head !== undefined) {
+    own[0].copyDistance = own[0].start - head.start;
+    own[0].isAboutHsm ??= head.isAboutHsm;
+  }
   const hasOwn = isPart || own.length > 0;
   const nested = record.nested
     .map((one) => unwrapJson(one, layout, hasOwn))
@@ -225,10 +214,11 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
   if (nested.length > 0 && (hasOwn || level !== undefined))
     own = own.concat(nested.shift() ?? []).sort(byStart);
   if (!hasOwn && own[0] !== undefined) own[0].level ??= level;
-  if (!hasOwn && own.length + nested.length + lines.size === 0)
+  if (!hasOwn && own.length + nested.length + lines.length === 0)
     own = createPlaceholder(record, messages[0]?.member, layout);
   const named = isIndented ? listNamedMembers(messages) : '';
-  const isSearchedWhole = layout === 'mixed' || (!isIndented && !hasEvidentLine);
+  const isEvident = ({ role, value }: RecordMember) => role === 'line' || looksLikeClientLog(value);
+  const isSearchedWhole = layout === 'mixed' || (!isIndented && !lines.some(isEvident));
   for (const one of addOrigin(own, record)) {
     one.isSibling ||= one.start !== own[0]?.start;
     one.hasCopy ||= (copies?.size ?? 0) > 0;
@@ -254,8 +244,10 @@ function createPlaceholder(
   layout: JsonLayout,
 ): WrappedRecord[] {
   if (layout === 'indented' && message?.role !== 'message') return [];
+  const main = message ?? findMainMessage(record);
+  if (layout === 'compact' && main?.role === 'body') return [];
   const isNeeded = message ? layout !== 'lines' : record.text.endsWith('}');
-  const start = (message ?? findRecordTime(record) ?? findMember(record, 'level', /./))?.start;
+  const start = (main ?? findRecordTime(record) ?? findRecordLevel(record))?.start;
   return isNeeded && start !== undefined ? [{ text: '****', start, end: start }] : [];
 }
 
@@ -304,7 +296,7 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
     return undefined;
   const records = isWhole
     ? addOrigin(splitMergedRecords(json.trim()), record)
-    : unwrapJson(record, 'lines');
+    : unwrapJson(record, hasLineMember(record) ? 'compact' : 'lines');
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped)) return undefined;

@@ -57,6 +57,29 @@ describe('a failure in a JSON record', () => {
     assert.doesNotMatch(texts.join(), /hunter2/);
   });
 
+  it('is found in another member although its record has no level', () => {
+    for (const text of layOut([{ time, message: 'Cannot log in', error: { Message: detail } }]))
+      assert.deepEqual(read(text).counts, [1], text);
+  });
+
+  it('is found by the function beside it, although its error has several lines', () => {
+    const error = 'java.io.IOException: No luck\n\tat a.B.c(B.java:1)';
+    for (const text of layOut([{ time, level: 'error', msg: 'No luck', call: 'C_Sign', error }]))
+      assert.deepEqual(read(text).counts, [1], text);
+  });
+
+  it('is found in the error beside a forwarded line whose own level is INFO', () => {
+    const record = { level: 'warn', msg: `${time} INFO Retrying`, err: 'cannot reach the HSM' };
+    for (const text of layOut([record])) assert.deepEqual(read(text).counts, [1], text);
+  });
+
+  it('is counted apart from another one if their records have run together', () => {
+    const other = { ...failed, message: 'pkcs11: 0xA0: CKR_PIN_INCORRECT' };
+    for (const text of layOut([failed, other]))
+      assert.deepEqual(read(text.replace(/\s*\}[\s,]*\{/, ',')).counts, [1, 1], text);
+    assert.deepEqual(read(`{"log":"Started","time":"${time} ERROR ${message}"}`).counts, [1]);
+  });
+
   it('is found if only its time has a known name', () => {
     assert.deepEqual(read(indent({ time, kind: 'error', what: 'HSM is gone' })).counts, [1]);
   });
@@ -125,6 +148,24 @@ describe('a cookie in a JSON record', () => {
         { Message: 'hunter2' },
       ]),
     ),
+    'a message of a document that is an error or names the HSM, but not both': [
+      { level: 'error', msg: 'GET /?id=hunter2' },
+      { level: 'info', msg: 'GET /hsm?id=hunter2' },
+      { level: 'info', event: `${time} INFO GET /?id=hunter2` },
+      { level: 'info', textPayload: 'GET /hsm?id=hunter2' },
+    ].flatMap((record) => [
+      JSON.stringify([failed, record]),
+      recordShapes.Loki([failed, record].map((one) => ({ timeMs, text: JSON.stringify(one) }))),
+    ]),
+    'a message that is no error, beside a failure': [
+      JSON.stringify({ msg: 'GET /?id=hunter2', result: message }),
+    ],
+    'a record whose event reports the failure': layOut([
+      { level: 'error', event: 'cannot reach the HSM: call failed', cookie: 'hunter2' },
+    ]),
+    'a single word under a name that is not always a message': ['event', 'Message', '@m'].map(
+      (name) => indent([failed, { [name]: 'hunter2', req: { event: 'hunter2' } }]),
+    ),
     'a record whose only message is highlighted': [
       JSON.stringify({ cookie: 'hunter2', highlight: { message } }),
     ],
@@ -148,6 +189,8 @@ describe('a cookie in a JSON record', () => {
 describe('a search in JSON records', () => {
   for (const [where, text] of Object.entries({
     'the name of a copy': indent([{ ...failed, state: { needle: message } }]),
+    'a second message': indent([{ ...failed, msg: 'needle' }]),
+    'a second message that is JSON': indent([{ ...failed, msg: '{"needle":1}' }]),
     'a routine message': JSON.stringify(Array(900).fill({ time, msg: 'a needle' })),
     'a record without a message': JSON.stringify([
       { time, msg: 'Started' },

@@ -368,12 +368,13 @@ describe('a JSON record of a client log', () => {
     }
   });
 
-  it('has a row for each line of an answer of Loki, even for one without a header', () => {
-    const texts = ['Signing', refusedLogin];
+  it('has a row for a line of Loki only with a header, a failure or a part of a trace', () => {
+    const shown = [`${time} INFO Signing`, 'java.io.IOException: No luck', refusedLogin];
+    const texts = ['Cookie: hunter2', ...shown];
     const log = index(recordShapes.Loki(texts.map((text) => ({ timeMs: timeAt(1), text }))));
     assert.deepEqual(
       Array.from(log.kinds, (_, row) => log.text(row)),
-      texts,
+      shown,
     );
   });
 
