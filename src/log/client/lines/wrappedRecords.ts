@@ -2,6 +2,7 @@
  * Unwraps a client log one line or JSON record at a time. The readers of `containers/` rebuild text, but a client's row
  * must stay a range of the file: it is matched as bytes, reread on demand and hovered.
  */
+import * as l10n from '@vscode/l10n';
 import { countLines } from '../../text/countLines';
 import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
@@ -248,7 +249,8 @@ function createPlaceholder(
   if (layout === 'compact' && main?.role === 'body') return [];
   const isNeeded = message ? layout !== 'lines' : record.text.endsWith('}');
   const start = (main ?? findRecordTime(record) ?? findRecordLevel(record))?.start;
-  return isNeeded && start !== undefined ? [{ text: '****', start, end: start }] : [];
+  if (!isNeeded || start === undefined) return [];
+  return [{ text: l10n.t('(message not shown)'), start, end: start }];
 }
 
 const byStart = (one: WrappedRecord, other: WrappedRecord): number => one.start - other.start;

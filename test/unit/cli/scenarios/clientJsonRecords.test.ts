@@ -204,6 +204,15 @@ describe('a search in JSON records', () => {
   }
 });
 
+describe('a routine record of a long document on one line', () => {
+  it('has a row that says that its message is not shown, and is no failure', () => {
+    const routine = Array<object>(600).fill({ time, level: 'error', msg: 'No such coupon' });
+    const { texts, counts } = read(JSON.stringify([failed, ...routine]));
+    assert.deepEqual([...new Set(texts)], [message, '(message not shown)']);
+    assert.deepEqual(counts, [1]);
+  });
+});
+
 describe('the records of a line, for a hover', () => {
   it('are the rows of a long document', () => {
     const text = JSON.stringify([{ error_code: 1, data: 'x' }, ...Array<object>(600).fill(failed)]);
