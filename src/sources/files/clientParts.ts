@@ -49,9 +49,7 @@ export function createClientJob(
         length = most.lastIndexOf(lineEnd) + 1 || most.length;
         const bytes = most.subarray(0, length);
         const checksums = matcher.memory.checksums(bytes);
-        // A document is matched by its reader, which first cuts it into records.
-        const lines = form.layout === 'lines' ? matcher.match(bytes, form) : undefined;
-        blocks.push({ offset, length, checksums, lines });
+        blocks.push({ offset, length, checksums, lines: matcher.match(bytes, form) });
         yield;
       }
       return blocks;

@@ -154,7 +154,7 @@ export class LogOrder<Extra = undefined> {
       // A record has the time of its first line that has one.
       isTimed &&= (link & RowLink.sameRecord) !== 0;
       if (isTimed || (link & RowLink.inheritsTime) !== 0 || Number.isNaN(time)) continue;
-      if (isOpen && line.startsWith('-- ')) continue;
+      if (line.startsWith('-- ')) continue;
       isTimed = true;
       // A time of day that falls far, or past midnight, was put on the next day.
       if ((link & RowLink.inheritsDate) !== 0 && time - printed.last > dayMs / 2) continue;

@@ -42,12 +42,15 @@ function learnShape(json: string, line: WrappedRecord): RegExp {
   const escape = (text: string): string => text.replace(/\W/g, '\\$&');
   let pattern = '^';
   let end = 0;
-  for (const member of parseJsonRecord(json).members) {
+  const { members } = parseJsonRecord(json);
+  // Whether an error is joined to the message depends on the message.
+  const isAlone = members.every(({ role }) => role !== 'error');
+  for (const member of members) {
     const { start, value, role } = member;
     let varying = role === undefined && !value.includes(' ') ? '[^\\s",{[]*' : escape(value);
     if (role === 'time') varying = '[\\d TZ:.+-]+';
     else if (role === 'source' && value === line.source) varying = '([!#-~]{1,256})';
-    else if (hasMessageName(member) && start === line.start) varying = '[^"]+';
+    else if (isAlone && hasMessageName(member) && start === line.start) varying = '[^"]+';
     pattern += escape(json.slice(end, start)) + varying;
     end = start + value.length;
   }

@@ -44,7 +44,7 @@ export function findCopiedLines<Lines extends MemberLines>(
   return copies;
 }
 
-function isKnownError(text: string): boolean {
+function explainsError(text: string): boolean {
   return !className.test(text) && (hasClientMark(text) || findClientMessage(text) !== undefined);
 }
 
@@ -55,7 +55,7 @@ function findBetterLine(
 ): string | undefined {
   if (syslogStart.test(first)) return others.find((other) => first.endsWith(` ${other}`));
   if (second === undefined && className.test(first))
-    return others.find((other) => other.includes(first)) ?? others.find(isKnownError);
+    return others.find((other) => other.includes(first)) ?? others.find(explainsError);
   // The same line with its header, or an exception's message with its class.
   return others.find((other) => other.endsWith(` ${first}`) && !syslogStart.test(other));
 }

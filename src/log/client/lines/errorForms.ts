@@ -186,12 +186,7 @@ function isErrorStart(form: ErrorForm | undefined): boolean {
 /** Whether a line names PKCS #11, the provider, the SDK, a token or an HSM. */
 export function namesHsm(line: ClientLine): boolean {
   const text = textWithoutSource(line);
-  return hasHsmName(text) || (beginsError(line) && hasWeakName(text));
-}
-
-/** Whether an error may be about the HSM although it does not name it. */
-export function hasWeakName(text: string): boolean {
-  return weakName.test(text) && !webWords.test(text);
+  return hasHsmName(text) || (beginsError(line) && weakName.test(text) && !webWords.test(text));
 }
 
 /**

@@ -5,6 +5,10 @@ import { isCsvExport } from './tableRows';
 /** Records are on `lines` of their own, in an `indented` or `compact` document, or indented and `mixed` with text. */
 export type JsonLayout = 'lines' | 'indented' | 'compact' | 'mixed';
 
+export function isIndentedLayout(layout: JsonLayout): boolean {
+  return layout === 'indented' || layout === 'mixed';
+}
+
 /** What may be copied with a document: its command, a comment or a Markdown fence. */
 const exportStart =
   /^(?:(?:```|\/\/|#|.{0,200}\baws .{0,200}\blogs ).*[\r\n]+){0,3}\s*[[{][ \t]*[\r\n]/;

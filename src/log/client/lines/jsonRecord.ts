@@ -56,7 +56,7 @@ export interface RecordMember {
   readonly isListed: boolean;
   /** 0 for the record's own members. */
   readonly depth: number;
-  /** Set by the function of this name when it is first asked, because that is slow. */
+  /** Caches `isClientText()`, which is slow. */
   isClientText?: boolean;
 }
 

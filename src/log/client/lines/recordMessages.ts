@@ -2,15 +2,8 @@
 import { unescapeJson } from '../../containers/json/jsonTree';
 import { announcesSecret, maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
-import {
-  hasHsmName,
-  hasWeakName,
-  isErrorLevel,
-  isErrorText,
-  isTraceText,
-  mayReportError,
-} from './errorForms';
-import type { JsonLayout } from './fileHead';
+import { hasHsmName, isErrorLevel, isErrorText, isTraceText, mayReportError } from './errorForms';
+import { isIndentedLayout, type JsonLayout } from './fileHead';
 import {
   findMainMessage,
   findRecordLevel,
@@ -48,37 +41,41 @@ interface RecordContext {
   readonly lead: RecordMember | undefined;
   readonly level: string | undefined;
   /** Whether no member is a line by itself, so that any may tell what happened. */
-  readonly isUnknown: boolean;
+  readonly lacksLine: boolean;
 }
 
 /** The values that cannot be secret: an address, and a code or function of PKCS #11. */
 const fact = /^(?:(\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?)|CKR_[A-Z_]+|C_[A-Z][A-Za-z]+)$/;
+/** A function or constant of PKCS #11. The word “token” is not enough, because a secret one may follow it. */
+const pkcs11Name = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z])/;
 /** Text to which nothing may be appended: several lines, or a record of the SDK. */
 const ownStructure = /[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
 
 /** @returns in the order of the text */
 export function chooseMessages(record: JsonRecord, layout: JsonLayout): readonly RecordMessage[] {
-  const isIndented = layout === 'indented' || layout === 'mixed';
-  const isUnknown = !record.members.some(isLineMember);
+  const isIndented = isIndentedLayout(layout);
+  const lacksLine = !record.members.some(isLineMember);
   const main = findMainMessage(record);
-  const isLogged =
+  const isLead =
     main?.role !== 'body' ||
-    (isUnknown && (main.isListed || isForwarded(main) || hasHsmName(main.value)));
-  const lead = isLogged ? main : undefined;
-  const context = { record, isIndented, lead, level: findRecordLevel(record)?.value, isUnknown };
+    (lacksLine && (main.isListed || isForwarded(main) || hasHsmName(main.value)));
+  const lead = isLead ? main : undefined;
+  const context = { record, isIndented, lead, level: findRecordLevel(record)?.value, lacksLine };
   const found = findMessages(context);
-  const doubtful = found.filter((one) => !isShownAlone(one, lead, layout));
+  const isShown = (one: RecordMessage): boolean => isShownAlone(one, lead, layout);
+  const doubtful = found.filter((one) => !isShown(one));
   const isRoutine = doubtful.length > 0 && !isFailure(context, found, doubtful);
-  const messages = isRoutine ? found.filter((one) => !doubtful.includes(one)) : found;
+  const messages = isRoutine ? found.filter(isShown) : found;
   const joined = joinErrors(context, messages) ?? nameErrors(context, messages);
-  if (!isRoutine) addFacts(context, joined);
+  if (!isRoutine) completeError(context, joined);
   return joined;
 }
 
 function findMessages(context: RecordContext): RecordMessage[] {
-  const { record, isIndented, lead, level, isUnknown } = context;
-  const mayHaveCause = !isIndented && (isUnknown || mayReportError(level));
+  const { record, isIndented, lead, level, lacksLine } = context;
+  const mayHaveCause = !isIndented && (lacksLine || mayReportError(level));
   const messages: RecordMessage[] = [];
+  let hasCause: boolean | undefined;
   for (const member of record.members) {
     if (!member.isString || member.value === '') continue;
     if (member === lead || isLineMember(member) || isFurtherLine(context, member))
@@ -86,8 +83,9 @@ function findMessages(context: RecordContext): RecordMessage[] {
     else if (isIndented && isErrorWithName(member)) messages.push(withName(member));
     else if (mayHaveCause) {
       const error = findKnownError(member);
-      if (error !== undefined && (isUnknown || !record.members.some(isClientText)))
-        messages.push({ ...withName(error), member });
+      if (error === undefined) continue;
+      hasCause ??= !lacksLine && record.members.some(isClientText);
+      if (!hasCause) messages.push({ ...withName(error), member });
     }
   }
   return messages;
@@ -95,7 +93,7 @@ function findMessages(context: RecordContext): RecordMessage[] {
 
 /** Whether a member belongs beside the main message. */
 function isFurtherLine(
-  { isIndented, lead, isUnknown }: RecordContext,
+  { isIndented, lead, lacksLine }: RecordContext,
   member: RecordMember,
 ): boolean {
   const { role, value, depth, isListed } = member;
@@ -107,7 +105,7 @@ function isFurtherLine(
   if (role === 'error') {
     if ((isIndented && !isListed) || findClientMessage(value) !== undefined) return true;
     return (
-      depth === 0 && (hasHsmName(value) || (isUnknown && !isListed && lead?.role === 'message'))
+      depth === 0 && (hasHsmName(value) || (lacksLine && !isListed && lead?.role === 'message'))
     );
   }
   if (isListed) return (isIndented || lead === undefined) && hasHeader(member);
@@ -135,13 +133,14 @@ function isFailure(
   messages: readonly RecordMessage[],
   doubtful: readonly RecordMessage[],
 ): boolean {
-  const texts = doubtful.map(({ member, text }) =>
-    member.role === 'error' ? 'error' : text.replace(/[\r\n].*/s, ''),
-  );
+  const texts = doubtful.map(({ member, text }) => {
+    const firstLine = text.replace(/[\r\n].*/s, '');
+    return member.role === 'error' ? `${member.name}: ${firstLine}` : firstLine;
+  });
   if (isJudgedWhole(context, messages)) texts.push(context.record.text);
   if (!texts.some((text) => isErrorText(text, context.level))) return false;
   const isAboutHsm = ({ member, text }: RecordMessage): boolean =>
-    hasHsmName(text) || hasWeakName(text) || isClientText(member) || isKnownError(member);
+    hasHsmName(text) || pkcs11Name.test(text) || isClientText(member) || isKnownError(member);
   return (
     messages.some(isAboutHsm) || namesHsmBeside(context, messages) || findFacts(context).length > 0
   );
@@ -214,8 +213,8 @@ function appendMembers(text: string, added: readonly RecordMessage[]): string {
 }
 
 /** The other members beside a line that a shipper has stored are the shipper's, and say nothing about the line. */
-function isJudgedWhole({ isUnknown }: RecordContext, messages: readonly RecordMessage[]): boolean {
-  return isUnknown && messages[0]?.member.role !== 'body';
+function isJudgedWhole({ lacksLine }: RecordContext, messages: readonly RecordMessage[]): boolean {
+  return lacksLine && messages[0]?.member.role !== 'body';
 }
 
 /** Whether a member that is not shown names the HSM. The logger and the message of a nested exception always count. */
@@ -230,15 +229,15 @@ function namesHsmBeside(context: RecordContext, messages: readonly RecordMessage
   );
 }
 
-function findFacts({ record, isUnknown }: RecordContext): RecordMember[] {
+function findFacts({ record, lacksLine }: RecordContext): RecordMember[] {
   return record.members.filter(({ name, value, depth }) => {
-    const found = depth === 0 || isUnknown ? fact.exec(value) : null;
+    const found = depth === 0 || lacksLine ? fact.exec(value) : null;
     return found !== null && (found[1] === undefined || hasHsmName(name));
   });
 }
 
-/** Completes an error with what its other members say, as in `{"msg":"connect failed","hsm":"10.0.1.10"}`. */
-function addFacts(context: RecordContext, messages: RecordMessage[]): void {
+/** Marks an error whose other members name the HSM, and appends their facts, as in `{"msg":"connect failed","hsm":"10.0.1.10"}`. */
+function completeError(context: RecordContext, messages: RecordMessage[]): void {
   const { record } = context;
   // Without a known name for the message, that of the level may be unknown too.
   const isLevel = ({ value, depth }: RecordMember): boolean =>

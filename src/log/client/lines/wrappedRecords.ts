@@ -7,7 +7,7 @@ import { countLines } from '../../text/countLines';
 import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
 import { hasHsmName, isErrorLevel, isErrorText } from './errorForms';
-import { isLogRecord, isSearchResult, type JsonLayout } from './fileHead';
+import { isIndentedLayout, isLogRecord, isSearchResult, type JsonLayout } from './fileHead';
 import { stripHeaderTime } from './headerTime';
 import {
   findMainMessage,
@@ -173,7 +173,7 @@ function splitMessage(
 
 /** The lines of a record and of those within it, in the order of the text. `isPart` means within a logged record. */
 function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): WrappedRecord[] {
-  const isIndented = layout === 'indented' || layout === 'mixed';
+  const isIndented = isIndentedLayout(layout);
   const lines = record.members.filter(isLineMember);
   const isSkipped =
     isPart &&

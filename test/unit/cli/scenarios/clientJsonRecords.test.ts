@@ -150,7 +150,9 @@ describe('a cookie in a JSON record', () => {
     ),
     'a message of a document that is an error or names the HSM, but not both': [
       { level: 'error', msg: 'GET /?id=hunter2' },
+      { level: 'error', msg: 'invalid token hunter2' },
       { level: 'info', msg: 'GET /hsm?id=hunter2' },
+      { msg: 'GET /hsm?id=hunter2', reason: 'scheduled' },
       { level: 'info', event: `${time} INFO GET /?id=hunter2` },
       { level: 'info', textPayload: 'GET /hsm?id=hunter2' },
     ].flatMap((record) => [
@@ -202,6 +204,16 @@ describe('a search in JSON records', () => {
       assert.match(read(text).searched, /needle/);
     });
   }
+});
+
+describe('an indented record after many of its shape', () => {
+  it('has the rows that it has alone', () => {
+    const record = (msg: string) => indent({ time, msg, reason: 'scheduled' });
+    const letters = (at: number) => at.toString(26).replace(/\d/g, 'z');
+    const others = Array.from({ length: 1000 }, (_, at) => record(`Served ${letters(at)}`));
+    const last = record(`${time} INFO Served again`);
+    assert.deepEqual(read([...others, last].join('\n')).texts.slice(1000), read(last).texts);
+  });
 });
 
 describe('a routine record of a long document on one line', () => {
