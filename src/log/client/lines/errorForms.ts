@@ -63,7 +63,7 @@ const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
 const level =
   /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t|^(?=crit: ))(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)| (INF|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
 /** The levels that mean an error, including the numeric ones of pino and Bunyan. */
-const errorLevel = /^(?:E|F|SEV|CRI|PAN|[56]0$)/i;
+const errorLevel = /^(?:E|F(?!INE)|SEV|CRI|D?PAN|ALERT|[56]0$)/i;
 /** Suffixes that make an error word harmless: a heading such as “error count”, or a value such as `=0`. */
 const counter = String.raw`(?: (?:status|state|codes?|counts?|counter|attempts|logins))`;
 const nothing = String.raw`"?\s*[=:] *(?:0(?![.:]\d)|0x0+|null|nil|none|false|"")\b`;

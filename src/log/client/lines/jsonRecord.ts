@@ -41,7 +41,7 @@ export const timeNames = memberPaths.time.replaceAll(' ', '|');
 const messageNames = 'log|@?message|MESSAGE|msg';
 const messageName = new RegExp(`^(?:${messageNames})$`);
 /** Among other text, only JSON with one of these is taken for a record of a log. */
-export const recordNames = `${messageNames}|event|@mt?|_raw|timeUnixNano`;
+export const recordNames = `${messageNames}|event|@mt?|MessageTemplate|LogLevel|_raw|timeUnixNano`;
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */
@@ -128,6 +128,11 @@ export function parseJsonRecord(json: string): JsonRecord {
   }
 
   return read(parseJsonTree(json));
+}
+
+/** Its own members, and those of the records within it. */
+export function listMembers({ members, nested }: JsonRecord): readonly RecordMember[] {
+  return nested.length === 0 ? members : members.concat(nested.flatMap(listMembers));
 }
 
 /** The first of the least nested members that have this role and whose value matches `form`. */

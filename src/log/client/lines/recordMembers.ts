@@ -3,7 +3,7 @@ import { unescapeJson } from '../../containers/json/jsonTree';
 import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
 import { matchHeaderTime, stripHeaderTime } from './headerTime';
-import { hasMessageName, parseJsonRecord, type JsonRecord, type RecordMember } from './jsonRecord';
+import { hasMessageName, listMembers, parseJsonRecord, type RecordMember } from './jsonRecord';
 import { hasClientMark, looksLikeClientLog } from './looksLikeClientLog';
 
 /** Most values are ids and names. The text of an error has a space, or is a code or an exception. */
@@ -62,9 +62,8 @@ export function findKnownError(member: RecordMember): RecordMember | undefined {
   const { value } = member;
   if (!value.includes(' ') || findClientMessage(value) === undefined) return undefined;
   if (!value.startsWith('{')) return member;
-  const search = ({ members, nested }: JsonRecord): RecordMember | undefined =>
-    members.map(findKnownError).find(Boolean) ?? nested.map(search).find(Boolean);
-  return search(parseJsonRecord(unescapeJson(value)));
+  const quoted = listMembers(parseJsonRecord(unescapeJson(value)));
+  return quoted.map(findKnownError).find(Boolean);
 }
 
 /** Some values report an error only with their name, as in `"cluster-coverage": "inconsistent"`. */

@@ -37,6 +37,8 @@ interface RecordContext {
   readonly record: JsonRecord;
   /** Whether each member is on its own line of the file. Then errors and timed lines are shown at any depth. */
   readonly isIndented: boolean;
+  /** Whether it is an error that an application has printed among other text, so that all its members are the logger's. */
+  readonly isPrintedError: boolean;
   /** Its main message, unless that may be the body of a request. */
   readonly lead: RecordMember | undefined;
   readonly level: string | undefined;
@@ -60,7 +62,9 @@ export function chooseMessages(record: JsonRecord, layout: JsonLayout): readonly
     main?.role !== 'body' ||
     (lacksLine && (main.isListed || isForwarded(main) || hasHsmName(main.value)));
   const lead = isLead ? main : undefined;
-  const context = { record, isIndented, lead, level: findRecordLevel(record)?.value, lacksLine };
+  const level = findRecordLevel(record)?.value;
+  const isPrintedError = layout === 'mixed' && isErrorLevel(level ?? '');
+  const context = { record, isIndented, isPrintedError, lead, level, lacksLine };
   const found = findMessages(context);
   const isShown = (one: RecordMessage): boolean => isShownAlone(one, lead, layout);
   const doubtful = found.filter((one) => !isShown(one));
@@ -213,8 +217,8 @@ function appendMembers(text: string, added: readonly RecordMessage[]): string {
 }
 
 /** The other members beside a line that a shipper has stored are the shipper's, and say nothing about the line. */
-function isJudgedWhole({ lacksLine }: RecordContext, messages: readonly RecordMessage[]): boolean {
-  return lacksLine && messages[0]?.member.role !== 'body';
+function isJudgedWhole(context: RecordContext, messages: readonly RecordMessage[]): boolean {
+  return context.isPrintedError || (context.lacksLine && messages[0]?.member.role !== 'body');
 }
 
 /** Whether a member that is not shown names the HSM. The logger and the message of a nested exception always count. */

@@ -17,6 +17,7 @@ import {
   isContainerRecord,
   isDocument,
   isMessage,
+  listMembers,
   lokiEntry,
   parseJsonRecord,
   quotedText,
@@ -126,7 +127,8 @@ function unwrapLine(
   const hasMore = isInDocument && record.members.filter(({ depth }) => depth === 0).length > 2;
   const isAnswer = !isList && !hasMore && isAnswerJson(line);
   if (!isAnswer && (isInDocument || isMember || isList || hasLines(record))) {
-    const isCompact = layout === 'compact' || (isList ? hasLines(record) : hasLineMember(record));
+    const isCompact =
+      layout === 'compact' || (isList ? hasLines(record) : listMembers(record).some(isLineMember));
     const records = unwrapJson(record, isCompact ? 'compact' : 'lines');
     // Beside an evident line, the rest of the JSON is not searched.
     if (records.length > 1 && records.some(({ searched }) => searched === undefined))
@@ -135,10 +137,6 @@ function unwrapLine(
       return records;
   }
   return addOrigin(splitMergedRecords(line), record);
-}
-
-function hasLineMember({ members, nested }: JsonRecord): boolean {
-  return members.some(isLineMember) || nested.some(hasLineMember);
 }
 
 function hasLines(record: JsonRecord): boolean {
@@ -279,18 +277,19 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   // Padding keeps the columns.
   const json = ' '.repeat(at) + (cell ?? line.slice(at));
   const record = parseJsonRecord(json);
-  const isLogged = record.members.some(
+  const hasLoggerMember = record.members.some(
     ({ role, depth, value }) =>
       depth === 0 &&
       (role === 'level' || role === 'error' || (role === undefined && hasHsmName(value))),
   );
   const isContainer = cell === undefined && isContainerRecord(record);
-  const isSingle = record.members.filter(({ role }) => role === 'line').length < 2;
+  const members = listMembers(record);
+  const isSingle = members.filter(({ role }) => role === 'line').length < 2;
   const isUnknown =
-    isLogged &&
+    hasLoggerMember &&
     isSingle &&
     !isContainer &&
-    !record.members.some(isClientText) &&
+    !members.some(isClientText) &&
     !isForwarded(findMainMessage(record));
   const hasOtherText = !isContainer && record.members.some(({ name }) => name === '');
   const isWhole = isUnknown || hasOtherText || isAnswerJson(json) || !hasLines(record);
@@ -298,7 +297,7 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
     return undefined;
   const records = isWhole
     ? addOrigin(splitMergedRecords(json.trim()), record)
-    : unwrapJson(record, hasLineMember(record) ? 'compact' : 'lines');
+    : unwrapJson(record, members.some(isLineMember) ? 'compact' : 'lines');
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped)) return undefined;

@@ -80,6 +80,22 @@ describe('a failure in a JSON record', () => {
     assert.deepEqual(read(`{"log":"Started","time":"${time} ERROR ${message}"}`).counts, [1]);
   });
 
+  it('is found at the levels alert and dpanic, but not at FINE', () => {
+    for (const [level, counts] of Object.entries({ alert: [1], dpanic: [1], FINE: [] }))
+      for (const text of layOut([{ time, level, message: 'cannot open HSM session' }]))
+        assert.deepEqual(read(text).counts, counts, text);
+  });
+
+  it('is found among other text if any member of an error names the HSM', () => {
+    const record = { ...failed, message: 'No luck: {}', arguments: ['CloudHSM is gone', 'a'] };
+    assert.deepEqual(read(`Starting\n${indent(record)}`).counts, [1]);
+  });
+
+  it('counts once among other text, although .NET repeats its message', () => {
+    const record = { LogLevel: 'Error', Message: message, State: { Message: message } };
+    assert.deepEqual(read(`Starting\n${indent(record)}`).counts, [1]);
+  });
+
   it('is found if only its time has a known name', () => {
     assert.deepEqual(read(indent({ time, kind: 'error', what: 'HSM is gone' })).counts, [1]);
   });
@@ -95,7 +111,7 @@ describe('a failure in a JSON record', () => {
   });
 
   it('has the time of its record among other text', () => {
-    for (const name of ['@mt', 'event'])
+    for (const name of ['@mt', 'event', 'MessageTemplate'])
       assert.equal(
         read(`Starting\n${indent({ [name]: message, time })}`).first?.line.timeMs,
         timeMs,
@@ -168,6 +184,14 @@ describe('a cookie in a JSON record', () => {
     'a single word under a name that is not always a message': ['event', 'Message', '@m'].map(
       (name) => indent([failed, { [name]: 'hunter2', req: { event: 'hunter2' } }]),
     ),
+    'a record with a list of exceptions, after a prefix': [
+      `${time} stdout F ${JSON.stringify({
+        event: 'sign failed',
+        level: 'error',
+        cookie: 'hunter2',
+        exception: [{ exc_type: 'PyKCS11Error', exc_value: 'CKR_DEVICE_ERROR (0x00000030)' }],
+      })}`,
+    ],
     'a record whose only message is highlighted': [
       JSON.stringify({ cookie: 'hunter2', highlight: { message } }),
     ],
