@@ -41,7 +41,7 @@ export const timeNames = memberPaths.time.replaceAll(' ', '|');
 const messageNames = 'log|@?message|MESSAGE|msg';
 const messageName = new RegExp(`^(?:${messageNames})$`);
 /** Among other text, only JSON with one of these is taken for a record of a log. */
-export const recordNames = `${messageNames}|event|@mt?|MessageTemplate|LogLevel|_raw|timeUnixNano`;
+export const recordNames = `${messageNames}|event|@mt?|_raw|timeUnixNano`;
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */

@@ -8,6 +8,7 @@ import {
   findMainMessage,
   findRecordLevel,
   hasMessageName,
+  listMembers,
   type JsonRecord,
   type RecordMember,
 } from './jsonRecord';
@@ -37,7 +38,7 @@ interface RecordContext {
   readonly record: JsonRecord;
   /** Whether each member is on its own line of the file. Then errors and timed lines are shown at any depth. */
   readonly isIndented: boolean;
-  /** Whether it is an error that an application has printed among other text, so that all its members are the logger's. */
+  /** Whether it is an error among other text, whose lists may hold the message's arguments. */
   readonly isPrintedError: boolean;
   /** Its main message, unless that may be the body of a request. */
   readonly lead: RecordMember | undefined;
@@ -217,13 +218,16 @@ function appendMembers(text: string, added: readonly RecordMessage[]): string {
 }
 
 /** The other members beside a line that a shipper has stored are the shipper's, and say nothing about the line. */
-function isJudgedWhole(context: RecordContext, messages: readonly RecordMessage[]): boolean {
-  return context.isPrintedError || (context.lacksLine && messages[0]?.member.role !== 'body');
+function isJudgedWhole({ lacksLine }: RecordContext, messages: readonly RecordMessage[]): boolean {
+  return lacksLine && messages[0]?.member.role !== 'body';
 }
 
 /** Whether a member that is not shown names the HSM. The logger and the message of a nested exception always count. */
 function namesHsmBeside(context: RecordContext, messages: readonly RecordMessage[]): boolean {
-  const { record } = context;
+  const { record, isPrintedError } = context;
+  const isArgument = ({ isListed, value }: RecordMember): boolean =>
+    isListed && value.includes(' ') && hasHsmName(value);
+  if (isPrintedError && listMembers(record).some(isArgument)) return true;
   const isWhole = isJudgedWhole(context, messages);
   const isJudged = ({ role, depth }: RecordMember): boolean =>
     role === 'logger' || (role === 'line' && depth > 0) || (isWhole && role !== 'source');

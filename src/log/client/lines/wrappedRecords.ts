@@ -183,7 +183,8 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
   const members = messages.map(({ member, text, isNamed = false, isAboutHsm }, at) => {
     const { start, value, role } = member;
     // JSON in another member may be a request, with its cookies.
-    const mayBeRequest = role !== 'line' && !isNamed && text.includes('{') && !isClientText(member);
+    const isLine = role === 'line' && !member.isListed;
+    const mayBeRequest = !isLine && !isNamed && text.includes('{') && !isClientText(member);
     const records = splitMessage(text, start, start + value.length, mayBeRequest);
     const [first] = records;
     if (first === undefined) return records;

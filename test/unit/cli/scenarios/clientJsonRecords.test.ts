@@ -86,14 +86,14 @@ describe('a failure in a JSON record', () => {
         assert.deepEqual(read(text).counts, counts, text);
   });
 
-  it('is found among other text if any member of an error names the HSM', () => {
+  it('is found among other text if an argument of its message names the HSM', () => {
     const record = { ...failed, message: 'No luck: {}', arguments: ['CloudHSM is gone', 'a'] };
     assert.deepEqual(read(`Starting\n${indent(record)}`).counts, [1]);
   });
 
-  it('counts once among other text, although .NET repeats its message', () => {
-    const record = { LogLevel: 'Error', Message: message, State: { Message: message } };
-    assert.deepEqual(read(`Starting\n${indent(record)}`).counts, [1]);
+  it('is not made of an ordinary error among other text by the name of its function', () => {
+    const record = { ...failed, message: 'No luck', function_name: 'hsm-rotate', tags: ['hsm'] };
+    assert.deepEqual(read(`Starting\n${indent(record)}`).counts, []);
   });
 
   it('is found if only its time has a known name', () => {
@@ -111,7 +111,7 @@ describe('a failure in a JSON record', () => {
   });
 
   it('has the time of its record among other text', () => {
-    for (const name of ['@mt', 'event', 'MessageTemplate'])
+    for (const name of ['@mt', 'event'])
       assert.equal(
         read(`Starting\n${indent({ [name]: message, time })}`).first?.line.timeMs,
         timeMs,
@@ -191,6 +191,16 @@ describe('a cookie in a JSON record', () => {
         cookie: 'hunter2',
         exception: [{ exc_type: 'PyKCS11Error', exc_value: 'CKR_DEVICE_ERROR (0x00000030)' }],
       })}`,
+    ],
+    'JSON in the fields of a search result': [
+      JSON.stringify({
+        hits: {
+          hits: [
+            message,
+            JSON.stringify({ level: 'error', msg: 'cannot open HSM session', cookie: 'hunter2' }),
+          ].map((line) => ({ fields: { message: [line] } })),
+        },
+      }),
     ],
     'a record whose only message is highlighted': [
       JSON.stringify({ cookie: 'hunter2', highlight: { message } }),
