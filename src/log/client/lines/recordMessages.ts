@@ -38,7 +38,7 @@ interface RecordContext {
   readonly record: JsonRecord;
   /** Whether each member is on its own line of the file. Then errors and timed lines are shown at any depth. */
   readonly isIndented: boolean;
-  /** Whether it is an error among other text, whose lists may hold the message's arguments. */
+  /** Whether it is an error among other text, whose cause may be in any member. */
   readonly isPrintedError: boolean;
   /** Its main message, unless that may be the body of a request. */
   readonly lead: RecordMember | undefined;
@@ -225,9 +225,10 @@ function isJudgedWhole({ lacksLine }: RecordContext, messages: readonly RecordMe
 /** Whether a member that is not shown names the HSM. The logger and the message of a nested exception always count. */
 function namesHsmBeside(context: RecordContext, messages: readonly RecordMessage[]): boolean {
   const { record, isPrintedError } = context;
-  const isArgument = ({ isListed, value }: RecordMember): boolean =>
-    isListed && value.includes(' ') && hasHsmName(value);
-  if (isPrintedError && listMembers(record).some(isArgument)) return true;
+  // A name such as `hsm-rotate` may be that of the service, and says nothing about its error.
+  const isCause = ({ value }: RecordMember): boolean =>
+    (value.includes(' ') || /^cloudhsm$/i.test(value)) && hasHsmName(value);
+  if (isPrintedError && listMembers(record).some(isCause)) return true;
   const isWhole = isJudgedWhole(context, messages);
   const isJudged = ({ role, depth }: RecordMember): boolean =>
     role === 'logger' || (role === 'line' && depth > 0) || (isWhole && role !== 'source');

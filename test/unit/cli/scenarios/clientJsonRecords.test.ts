@@ -86,9 +86,15 @@ describe('a failure in a JSON record', () => {
         assert.deepEqual(read(text).counts, counts, text);
   });
 
-  it('is found among other text if an argument of its message names the HSM', () => {
-    const record = { ...failed, message: 'No luck: {}', arguments: ['CloudHSM is gone', 'a'] };
-    assert.deepEqual(read(`Starting\n${indent(record)}`).counts, [1]);
+  it('is found among other text if another member of an error says that the HSM is the cause', () => {
+    for (const cause of [
+      { arguments: ['CloudHSM is gone', 'a'] },
+      { context: { description: 'HSM timed out' } },
+      { provider: 'CloudHSM' },
+    ]) {
+      const text = `Starting\n${indent({ ...failed, message: 'No luck', ...cause })}`;
+      assert.deepEqual(read(text).counts, [1], text);
+    }
   });
 
   it('is not made of an ordinary error among other text by the name of its function', () => {
