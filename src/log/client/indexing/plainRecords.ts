@@ -12,7 +12,8 @@ const maxShapes = 4;
 
 /** Finds the time and source of records that say nothing of the client. One with a known shape is not parsed. */
 export class PlainRecords {
-  private known: { readonly shape: RegExp; readonly linesAbove: number | undefined }[] = [];
+  private readonly known: { readonly shape: RegExp; readonly linesAbove: number | undefined }[] =
+    [];
   private misses = 0;
 
   constructor(private readonly form: ClientFileForm) {}
@@ -28,11 +29,10 @@ export class PlainRecords {
     const [record, other] = unwrapRecords(json, layout);
     if (record === undefined || other !== undefined) return undefined;
     const { source, linesAbove } = record;
-    if (this.misses++ % missesToLearn === 0 && record.hasCopy !== true)
-      this.known = [{ shape: learnShape(json, record), linesAbove }, ...this.known].slice(
-        0,
-        maxShapes,
-      );
+    if (this.misses++ % missesToLearn === 0 && record.hasCopy !== true) {
+      this.known.unshift({ shape: learnShape(json, record), linesAbove });
+      this.known.splice(maxShapes);
+    }
     return { timeMs, source, linesAbove };
   }
 }
