@@ -1,5 +1,6 @@
 /** Cuts JSON into records, which are then matched and decoded like lines. The text may begin anywhere in a document, as for a hover. */
 import { findJsonValueEnd, findStringEnd } from '../../containers/json/jsonCutter';
+import { unquotedText } from '../../containers/json/jsonTree';
 import { isLogRecord, type JsonLayout } from '../lines/fileHead';
 import {
   findMainMessage,
@@ -84,8 +85,7 @@ export function cutJson(
 
   function cutValue(at: number): number | undefined {
     const letter = text[at];
-    if (letter !== '"' && letter !== '{' && letter !== '[')
-      return Math.max(at + 1, findMatchEnd(separator, text, at));
+    if (letter !== '"' && letter !== '{' && letter !== '[') return cutUnquoted(at);
     // Only its first element tells whether an array is a record or a list of records.
     if (letter === '[' && mayWait && text.length - at < 512 && !text.includes(']', at))
       return undefined;
@@ -97,6 +97,13 @@ export function cutJson(
     const isValue = isAfterName && letter !== '"';
     const isCut = end > at + 2 && !(isValue && wouldStayWhole(text.slice(at, end)));
     return isCut ? cut(at, end) : Math.max(at + 1, letter === '"' ? end : 0);
+  }
+
+  /** Skips what stands between values, unless it is a line of the client that has lost its quote. */
+  function cutUnquoted(at: number): number {
+    const end = findMatchEnd(unquotedText, text, at);
+    if (end < 0) return Math.max(at + 1, findMatchEnd(separator, text, at));
+    return looksLikeClientLog(text.slice(at, end)) ? cut(at, end) : end;
   }
 
   /** The name of the string is no longer known, so only its lines from the client are shown. */

@@ -123,6 +123,9 @@ export function parseJsonRecord(json: string): JsonRecord {
         const byPath = isPath ? roles.get(`${name}.${own}`.toLowerCase()) : undefined;
         const isOwn = role === 'wrapper' || role === 'line' || byPath === 'body';
         add(record, value, own, roles.get(own.toLowerCase()) ?? byPath, isOwn ? depth : depth + 1);
+        // Where text is missing, the next field has run into this one.
+        if (value !== child && child.children.length > 3)
+          record.nested.push(read({ ...child, children: child.children.slice(2) }));
       }
     }
   }

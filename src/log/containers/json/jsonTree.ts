@@ -14,6 +14,9 @@ export interface JsonNode {
 /** Deeper values count as children of the value at this depth, so that a tree can be walked by recursion. */
 const maxDepth = 64;
 const literal = /[^\s"[\]{},:]*/y;
+/** Several words are text whose opening quote is lost. */
+export const unquotedText = /[^\s"[\]{},]{1,64} \w[^"\r\n{}]*/y;
+const closingQuote = /"(?=[,}\]\r\n]|$)/y;
 const colon = /[ \t]*:/y;
 const nameRest = /[\w@.-]{1,64}":/y;
 
@@ -57,6 +60,9 @@ export function parseJsonTree(text: string): JsonNode {
       open.push(add(letter === '{' ? 'object' : 'array', at, text.length));
     } else if (letter === '}' || letter === ']') {
       close(at + 1);
+    } else if (letter !== ':' && hasAt(unquotedText, text, at)) {
+      at = add('string', at, unquotedText.lastIndex).end;
+      if (!hasAt(closingQuote, text, at)) at--;
     } else if (letter !== ',' && letter !== ':' && hasAt(literal, text, at + 1)) {
       at = add('literal', at, literal.lastIndex).end - 1;
     }
