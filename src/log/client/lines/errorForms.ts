@@ -42,8 +42,12 @@ const hsmName = new RegExp(
 /** A desktop has PKCS #11 for its keyring, its trusted certificates and smart cards. */
 const desktopName =
   /gnome(?:-|\\x2d)keyring|(?:keyring[\w-]{0,16}|p11-kit)\/pkcs11|p11-kit-(?:trust|server|client)|gsd-smartcard|p11_child|[+-]P11KIT/;
+/** A function or constant of PKCS #11. */
+const pkcs11Name = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z])/;
 /** These count only in an error of a client log. */
-const weakName = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z]|[Tt]oken\b|SDK\b)|security\.ProviderException/;
+const weakName = new RegExp(
+  String.raw`${pkcs11Name.source}|\b(?:[Tt]oken|SDK)\b|security\.ProviderException`,
+);
 /** A line without any of these, in any case, has neither kind of name. */
 export const nameClues = [
   ...['kcs', 'p11', 'hsm', ...hsmWords, 'token', 'sdk', 'cka_', 'ckk_', 'ckm_', 'cko_'],
@@ -123,6 +127,11 @@ export function mayReportError(printed: string | undefined): boolean {
 
 export function hasHsmName(text: string): boolean {
   return text.search(hsmName) >= 0;
+}
+
+/** The word “token” is not enough, because a secret one may follow it. */
+export function hasHsmOrPkcs11Name(text: string): boolean {
+  return hasHsmName(text) || pkcs11Name.test(text);
 }
 
 function hasTrouble(text: string): boolean {

@@ -2,7 +2,14 @@
 import { unescapeJson } from '../../containers/json/jsonTree';
 import { announcesSecret, maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
-import { hasHsmName, isErrorLevel, isErrorText, isTraceText, mayReportError } from './errorForms';
+import {
+  hasHsmName,
+  hasHsmOrPkcs11Name,
+  isErrorLevel,
+  isErrorText,
+  isTraceText,
+  mayReportError,
+} from './errorForms';
 import { isIndentedLayout, type JsonLayout } from './fileHead';
 import {
   findMainMessage,
@@ -49,8 +56,6 @@ interface RecordContext {
 
 /** The values that cannot be secret: an address, and a code or function of PKCS #11. */
 const fact = /^(?:(\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?)|CKR_[A-Z_]+|C_[A-Z][A-Za-z]+)$/;
-/** A function or constant of PKCS #11. The word “token” is not enough, because a secret one may follow it. */
-const pkcs11Name = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z])/;
 /** Text to which nothing may be appended: several lines, or a record of the SDK. */
 const ownStructure = /[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
 
@@ -145,7 +150,7 @@ function isFailure(
   if (isJudgedWhole(context, messages)) texts.push(context.record.text);
   if (!texts.some((text) => isErrorText(text, context.level))) return false;
   const isAboutHsm = ({ member, text }: RecordMessage): boolean =>
-    hasHsmName(text) || pkcs11Name.test(text) || isClientText(member) || isKnownError(member);
+    hasHsmOrPkcs11Name(text) || isClientText(member) || isKnownError(member);
   return (
     messages.some(isAboutHsm) || namesHsmBeside(context, messages) || findFacts(context).length > 0
   );

@@ -4,9 +4,17 @@
  */
 import * as l10n from '@vscode/l10n';
 import { countLines } from '../../text/countLines';
+import { findClientMessage } from '../reference/messages';
 import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
-import { hasHsmName, isErrorLevel, isErrorText } from './errorForms';
+import {
+  hasHsmName,
+  hasHsmOrPkcs11Name,
+  isErrorLevel,
+  isErrorText,
+  isTraceText,
+  mayReportError,
+} from './errorForms';
 import { isIndentedLayout, isLogRecord, isSearchResult, type JsonLayout } from './fileHead';
 import { stripHeaderTime } from './headerTime';
 import {
@@ -24,7 +32,7 @@ import {
   type JsonRecord,
   type RecordMember,
 } from './jsonRecord';
-import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
+import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
 import { isClientText, isForwarded, isKnownError, isLineMember } from './recordMembers';
 import { chooseMessages, listNamedMembers } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
@@ -185,13 +193,14 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     // JSON in another member may be a request, with its cookies.
     const isLine = role === 'line' && !member.isListed;
     const mayBeRequest = !isLine && !isNamed && text.includes('{') && !isClientText(member);
-    const records = splitMessage(text, start, start + value.length, mayBeRequest);
+    const all = splitMessage(text, start, start + value.length, mayBeRequest);
+    const isListedJson = member.isListed && role === 'body' && text.startsWith('{');
+    const records = isListedJson && mayBeRequest ? keepFailure(all) : all;
     const [first] = records;
     if (first === undefined) return records;
     first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
     first.isAboutHsm ??= isAboutHsm;
-    const isLevelled = level !== undefined && (role !== 'body' || isErrorLevel(level));
-    if (isLevelled && (at === 0 || first.part !== undefined) && !ownLevel.test(first.text))
+    if ((at === 0 || first.part !== undefined) && takesLevel(member, first.text, level))
       first.level ??= level;
     return records;
   });
@@ -235,6 +244,25 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     own.push(one);
   }
   return own.sort(byStart);
+}
+
+/** Of JSON that Loki lists, only an error about the HSM is shown: its message, its cause and its stack trace. */
+function keepFailure(records: readonly WrappedRecord[]): readonly WrappedRecord[] {
+  const isCause = ({ text, level, isAboutHsm = false }: WrappedRecord): boolean =>
+    isAboutHsm ||
+    (mayReportError(level) && hasHsmOrPkcs11Name(text)) ||
+    hasClientMark(text) ||
+    findClientMessage(text) !== undefined;
+  if (!records.some(isCause)) return [];
+  return records.filter((one) => one.part !== undefined || isCause(one) || isTraceText(one.text));
+}
+
+/** Whether the level of a record says how serious one of its members is. `text` is the member's first line. */
+function takesLevel(member: RecordMember, text: string, level: string | undefined): boolean {
+  if (level === undefined || ownLevel.test(text)) return false;
+  if (member.role === 'body') return isErrorLevel(level);
+  // An application may log a failed call as `info`, because it tries again.
+  return member.role !== 'error' || mayReportError(level) || !isClientText(member);
 }
 
 /** A record of a document that shows nothing still needs a row, for a search to find it. */

@@ -73,6 +73,16 @@ describe('a failure in a JSON record', () => {
     for (const text of layOut([record])) assert.deepEqual(read(text).counts, [1], text);
   });
 
+  it('is found in the error of an info record, but not in its message', () => {
+    const error = 'cannot reach the HSM';
+    for (const name of ['message', 'msg']) {
+      for (const text of layOut([{ time, level: 'info', [name]: 'Retrying', error }]))
+        assert.deepEqual(read(text).counts, [1], text);
+      for (const text of layOut([{ time, level: 'info', [name]: error, error: 'No luck' }]))
+        assert.deepEqual(read(text).counts, [], text);
+    }
+  });
+
   it('is counted apart from another one if their records have run together', () => {
     const other = { ...failed, message: 'pkcs11: 0xA0: CKR_PIN_INCORRECT' };
     for (const text of layOut([failed, other]))
@@ -133,6 +143,29 @@ describe('a failure in a JSON record', () => {
     assert.deepEqual(read(`[${JSON.stringify(failed)},{"error":"${message} id":1}]`).counts, [2]);
   });
 
+  it('is counted if its text is no longer between quotes', () => {
+    const damages = [
+      [`"${message}`, message],
+      [`"${message}`, `"No" ${message}`],
+      ['"message"', '"mess\nage"'],
+    ] as const;
+    for (const [whole, damaged] of damages)
+      for (const text of layOut([{ time, message: 'Started', id: 1 }, failed])) {
+        const at = text.lastIndexOf(whole);
+        const changed = text.slice(0, at) + damaged + text.slice(at + whole.length);
+        assert.deepEqual(read(changed).counts, [1], changed);
+      }
+  });
+
+  it('is counted if two fields of Logs Insights have run together', () => {
+    const fields = [
+      { field: '@timestamp', value: '2026-03-02 09:01:00.000' },
+      { field: '@message', value: message },
+    ];
+    const text = indent({ results: [fields] }).replace(/\},\s*\{/, '');
+    assert.deepEqual(read(text).counts, [1]);
+  });
+
   it('is found beside many nested members that are null', () => {
     const nulls = Object.fromEntries(Array.from({ length: 60 }, (_, at) => [`n${at}`, null]));
     const record = { ...failed, a: { b: { c: { ...nulls, d: {} } } } };
@@ -181,6 +214,12 @@ describe('a cookie in a JSON record', () => {
       JSON.stringify([failed, record]),
       recordShapes.Loki([failed, record].map((one) => ({ timeMs, text: JSON.stringify(one) }))),
     ]),
+    'JSON in Loki, beside its error': [
+      { level: 'error', message: 'cannot reach the HSM', req: { message: 'hunter2' } },
+      { level: 'error', message: 'GET /?id=hunter2', url: '/hsm/keys' },
+    ].map((record) =>
+      recordShapes.Loki([failed, record].map((one) => ({ timeMs, text: JSON.stringify(one) }))),
+    ),
     'a message that is no error, beside a failure': [
       JSON.stringify({ msg: 'GET /?id=hunter2', result: message }),
     ],
