@@ -150,7 +150,10 @@ describe('a failure in a JSON record', () => {
       ['"message"', '"mess\nage"'],
     ] as const;
     for (const [whole, damaged] of damages)
-      for (const text of layOut([{ time, message: 'Started', id: 1 }, failed])) {
+      for (const text of layOut([
+        { time, message: 'Started' },
+        { time, message, id: 1 },
+      ])) {
         const at = text.lastIndexOf(whole);
         const changed = text.slice(0, at) + damaged + text.slice(at + whole.length);
         assert.deepEqual(read(changed).counts, [1], changed);
