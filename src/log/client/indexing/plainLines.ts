@@ -1,4 +1,4 @@
-import { secretClues } from '../../text/secrets';
+import { secretClues } from '../../text/secretPatterns';
 import { causeMarks } from '../lineRoles';
 import { decodeRecord, recordClues } from '../lines/decodeClientLine';
 import { formClues, nameClues } from '../lines/errorForms';

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { atOnce } from '../../../../src/log/collections/slices';
-import { secretPatterns, maskSecrets } from '../../../../src/log/text/secrets';
+import { secretPatterns } from '../../../../src/log/text/secretPatterns';
+import { maskSecrets } from '../../../../src/log/text/secrets';
 
 type PatternName = keyof typeof secretPatterns;
 
