@@ -97,6 +97,7 @@ class FindingsView implements PageView<ToFindings> {
 
   showOverview({ empty, isGrowing = false }: Overview): void {
     this.isGrowing = isGrowing;
+    if (!isGrowing && this.held !== undefined) this.show(this.held);
     const action = empty?.actions.find(({ kind }) => kind === 'remedy');
     const failure = empty && action && { content: empty.content, isWarning: true, action };
     if (JSON.stringify(failure) === JSON.stringify(this.failure)) return;
