@@ -1,4 +1,5 @@
 import {
+  type EventDetails,
   type Overview,
   type PageNote,
   toPlainText,
@@ -20,6 +21,19 @@ export function joinWithPauses(texts: readonly string[]): string {
     .filter((text) => text !== '')
     .map((text) => (/[.:!?…]$/.test(text) ? text : `${text}.`))
     .join(' ');
+}
+
+/** The text beside an event's raw text, which a screen reader in focus mode cannot reach. */
+export function formatMeaning(
+  { title, paragraphs, facts }: Pick<EventDetails, 'title' | 'paragraphs' | 'facts'>,
+  inferredMark: string,
+): string {
+  // While events are replayed, an inferred name stands alone, without the words that explain it.
+  const listed = facts.map(({ label, value }) => {
+    const text = value.length === 1 ? toQualifiedText(value, inferredMark) : toPlainText(value);
+    return `${label}: ${text}`;
+  });
+  return joinWithPauses([title, ...paragraphs.map(toPlainText), ...listed]);
 }
 
 /** The status of the Events view. A banner without a card sums up the searched key or user. */

@@ -1,13 +1,9 @@
-import {
-  type EventDetails,
-  type RawPart,
-  toPlainText,
-} from '../../../answers/explorerModel/viewModel';
+import type { EventDetails, RawPart } from '../../../answers/explorerModel/viewModel';
 import { hasChangedParts, element } from '../../rendering';
 import { iconButton } from '../icon';
 import type { ExplorerStrings } from '../messages';
 import { actionButton, renderParagraph } from '../richText';
-import { joinWithPauses } from '../spokenStatus';
+import { formatMeaning } from '../spokenStatus';
 import { FieldHover, type FieldHoverHost } from './fieldHover';
 
 /** An HSM puts its colons in this column. A longer label moves only its own value. */
@@ -85,7 +81,7 @@ export class DetailsView {
     this.text.setAttribute('aria-label', rawTitle);
     this.text.setAttribute(
       'aria-description',
-      `${formatMeaning(details)} ${this.strings.rawTextHelp}`,
+      `${formatMeaning(details, this.strings.inferredMark)} ${this.strings.rawTextHelp}`,
     );
     this.header.replaceChildren(
       element('span', {}, rawTitle),
@@ -99,12 +95,6 @@ export class DetailsView {
     this.isFocusDue = this.root.hidden === true;
     this.text.focus();
   }
-}
-
-/** The text beside the raw text, which a screen reader in focus mode cannot reach. */
-function formatMeaning({ title, paragraphs, facts }: EventDetails): string {
-  const listed = facts.map(({ label, value }) => `${label}: ${toPlainText(value)}`);
-  return joinWithPauses([title, ...paragraphs.map(toPlainText), ...listed]);
 }
 
 /** Colours a line, and wraps the parts of each field in one element. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { plainNote, warningNote } from '../../../../src/answers/explorerModel/pageNotes';
-import type { PageNote } from '../../../../src/answers/explorerModel/viewModel';
-import { SpokenStatus } from '../../../../src/webview/explorer/spokenStatus';
+import type { PageNote, RichText } from '../../../../src/answers/explorerModel/viewModel';
+import { formatMeaning, SpokenStatus } from '../../../../src/webview/explorer/spokenStatus';
 
 describe('the status that a screen reader announces', () => {
   const cost = { ...plainNote('AWS charges for each minute.'), isAboutLive: true };
@@ -59,5 +59,19 @@ describe('the status that a screen reader announces', () => {
     const error = warningNote('AWS does not answer.');
     const said = [[error], [error], [], [error]].map((notes) => takeLive('9 events', ...notes));
     assert.deepEqual(said, ['AWS does not answer.', '', '', 'AWS does not answer.']);
+  });
+});
+
+describe('the meaning of an event that a screen reader says', () => {
+  const name = { text: 'app', look: 'inferred' } as const;
+  const say = (value: RichText): string =>
+    formatMeaning({ title: 'Key', paragraphs: [], facts: [{ label: 'Who', value }] }, '(inferred)');
+
+  it('says once that a user is inferred, with or without an explanation', () => {
+    assert.equal(say([name]), 'Key. Who: app (inferred).');
+    assert.equal(
+      say([name, { text: ', inferred from the login' }]),
+      'Key. Who: app, inferred from the login.',
+    );
   });
 });
