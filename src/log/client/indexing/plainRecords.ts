@@ -47,7 +47,9 @@ function learnShape(json: string, line: WrappedRecord): RegExp {
   const isAlone = members.every(({ role }) => role !== 'error');
   for (const member of members) {
     const { start, value, role } = member;
-    let varying = role === undefined && !value.includes(' ') ? '[^\\s",{[]*' : escape(value);
+    // Colons divide a value without quotes. If its parts matched them too, a failed match would take exponential time.
+    const word = member.isString ? '[^\\s",{[]*' : '[\\w.+-]*';
+    let varying = role === undefined && !value.includes(' ') ? word : escape(value);
     if (role === 'time') varying = '[\\d TZ:.+-]+';
     else if (role === 'source' && value === line.source) varying = '([!#-~]{1,256})';
     else if (isAlone && hasMessageName(member) && start === line.start) varying = '[^"]+';
