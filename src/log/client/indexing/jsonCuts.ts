@@ -5,6 +5,7 @@ import { isLogRecord, type JsonLayout } from '../lines/fileHead';
 import {
   findMainMessage,
   isDocument,
+  isLooseText,
   lokiEntry,
   namedValue,
   parseJsonRecord,
@@ -103,7 +104,8 @@ export function cutJson(
   function cutUnquoted(at: number): number {
     const end = findMatchEnd(unquotedText, text, at);
     if (end < 0) return Math.max(at + 1, findMatchEnd(separator, text, at));
-    return looksLikeClientLog(text.slice(at, end)) ? cut(at, end) : end;
+    const isLine = looksLikeClientLog(text.slice(at, end)) && isLooseText(text, { start: at, end });
+    return isLine ? cut(at, end) : end;
   }
 
   /** The name of the string is no longer known, so only its lines from the client are shown. */

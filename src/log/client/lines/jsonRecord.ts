@@ -1,5 +1,6 @@
 /** What the members of a JSON record mean. */
 import { parseJsonTree, type JsonNode } from '../../containers/json/jsonTree';
+import { maskSecrets } from '../../text/secrets';
 
 /** The names that members of each role have, in upper or lower case. `a.b` also matches a member `b` within `a`. */
 const memberPaths = {
@@ -107,7 +108,7 @@ export function parseJsonRecord(json: string): JsonRecord {
   ): void {
     const { kind, start, children } = node;
     if (role === 'ignored') return;
-    const isString = kind === 'string';
+    const isString = kind === 'string' || (kind === 'literal' && isLooseText(json, node));
     if (isString || kind === 'literal')
       record.members.push({ name, role, value: textOf(node), start, isString, isListed, depth });
     for (const child of children) {
@@ -131,6 +132,16 @@ export function parseJsonRecord(json: string): JsonRecord {
   }
 
   return read(parseJsonTree(json));
+}
+
+/** Whether words outside quotes can be read as a string. After a stray quote, they may begin with a password. */
+export function isLooseText(
+  json: string,
+  { start, end }: Pick<JsonNode, 'start' | 'end'>,
+): boolean {
+  if (!json.slice(start, end).includes(' ')) return false;
+  const withName = json.slice(Math.max(0, start - 256), end);
+  return maskSecrets(withName) === withName;
 }
 
 /** Its own members, and those of the records within it. */

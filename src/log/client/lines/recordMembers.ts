@@ -2,6 +2,7 @@
 import { unescapeJson } from '../../containers/json/jsonTree';
 import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
+import { hasHsmName, isErrorText } from './errorForms';
 import { matchHeaderTime, stripHeaderTime } from './headerTime';
 import { hasMessageName, listMembers, parseJsonRecord, type RecordMember } from './jsonRecord';
 import { hasClientMark, looksLikeClientLog } from './looksLikeClientLog';
@@ -30,6 +31,12 @@ function hasClientText(member: RecordMember): boolean {
   const needsMark = role === 'message' && hasMessageName(member);
   if (!needsMark && looksLikeClientLog(value)) return true;
   return (needsMark || value.includes('\\')) && hasClientMark(unescapeJson(value));
+}
+
+/** Whether it is a member such as `error`, and its value alone reports an error about the HSM. */
+export function isHsmError(member: RecordMember): boolean {
+  const { role, value } = member;
+  return role === 'error' && (isClientText(member) || (hasHsmName(value) && isErrorText(value)));
 }
 
 /** Whether a message is what another logger wrote: a line with a header, a line of a trace, or JSON. */

@@ -33,7 +33,7 @@ import {
   type RecordMember,
 } from './jsonRecord';
 import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
-import { isClientText, isForwarded, isKnownError, isLineMember } from './recordMembers';
+import { isClientText, isForwarded, isHsmError, isKnownError, isLineMember } from './recordMembers';
 import { chooseMessages, listNamedMembers } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
 
@@ -187,6 +187,8 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     lines.length === 0 &&
     !record.members.some((one) => isClientText(one) || isKnownError(one));
   const level = findRecordLevel(record)?.value;
+  // An application may log a failed call as `info`, because it tries again.
+  const isRetry = !mayReportError(level) && record.members.some(isHsmError);
   const messages = isSkipped ? [] : chooseMessages(record, layout);
   const members = messages.map(({ member, text, isNamed = false, isAboutHsm }, at) => {
     const { start, value, role } = member;
@@ -200,7 +202,8 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     if (first === undefined) return records;
     first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
     first.isAboutHsm ??= isAboutHsm;
-    if ((at === 0 || first.part !== undefined) && takesLevel(member, first.text, level))
+    const isLevelled = level !== undefined && !isRetry && (role !== 'body' || isErrorLevel(level));
+    if (isLevelled && (at === 0 || first.part !== undefined) && !ownLevel.test(first.text))
       first.level ??= level;
     return records;
   });
@@ -255,14 +258,6 @@ function keepFailure(records: readonly WrappedRecord[]): readonly WrappedRecord[
     findClientMessage(text) !== undefined;
   if (!records.some(isCause)) return [];
   return records.filter((one) => one.part !== undefined || isCause(one) || isTraceText(one.text));
-}
-
-/** Whether the level of a record says how serious one of its members is. `text` is the member's first line. */
-function takesLevel(member: RecordMember, text: string, level: string | undefined): boolean {
-  if (level === undefined || ownLevel.test(text)) return false;
-  if (member.role === 'body') return isErrorLevel(level);
-  // An application may log a failed call as `info`, because it tries again.
-  return member.role !== 'error' || mayReportError(level) || !isClientText(member);
 }
 
 /** A record of a document that shows nothing still needs a row, for a search to find it. */

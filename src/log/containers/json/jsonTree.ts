@@ -14,7 +14,7 @@ export interface JsonNode {
 /** Deeper values count as children of the value at this depth, so that a tree can be walked by recursion. */
 const maxDepth = 64;
 const literal = /[^\s"[\]{},:]*/y;
-/** Several words are text whose opening quote is lost. */
+/** Several words without quotes, as where one is lost or not escaped. They are one literal. */
 export const unquotedText = /[^\s"[\]{},]{1,64} \w[^"\r\n{}]*/y;
 const closingQuote = /"(?=[,}\]\r\n]|$)/y;
 const colon = /[ \t]*:/y;
@@ -61,7 +61,7 @@ export function parseJsonTree(text: string): JsonNode {
     } else if (letter === '}' || letter === ']') {
       close(at + 1);
     } else if (letter !== ':' && hasAt(unquotedText, text, at)) {
-      at = add('string', at, unquotedText.lastIndex).end;
+      at = add('literal', at, unquotedText.lastIndex).end;
       if (!hasAt(closingQuote, text, at)) at--;
     } else if (letter !== ',' && letter !== ':' && hasAt(literal, text, at + 1)) {
       at = add('literal', at, literal.lastIndex).end - 1;

@@ -83,6 +83,12 @@ describe('a failure in a JSON record', () => {
     }
   });
 
+  it('is found in the error of an indented info record whose message names the HSM too', () => {
+    const record = { time, level: 'info', msg: 'Calling the HSM again', error: 'HSM timed out' };
+    assert.deepEqual(read(indent([record])).counts, [1]);
+    assert.deepEqual(read(indent([{ ...record, error: 'HSM ok' }])).counts, []);
+  });
+
   it('is counted apart from another one if their records have run together', () => {
     const other = { ...failed, message: 'pkcs11: 0xA0: CKR_PIN_INCORRECT' };
     for (const text of layOut([failed, other]))
@@ -147,6 +153,7 @@ describe('a failure in a JSON record', () => {
     const damages = [
       [`"${message}`, message],
       [`"${message}`, `"No" ${message}`],
+      [`"${message}`, `"No"${message}`],
       ['"message"', '"mess\nage"'],
     ] as const;
     for (const [whole, damaged] of damages)
@@ -181,6 +188,8 @@ describe('a failure beside JSON records', () => {
   for (const [where, text] of Object.entries({
     'in a line that begins with a quote': `${document}\n"GET /" ${message}\n`,
     'in an answer of the CloudHSM CLI': `${document}\n${indent({ error_code: 1, data: 'No luck' })}\n`,
+    'in JSON whose quotes are not escaped': `${time} stdout F {"message":"HSM key "my key" not found"}`,
+    'after an object': `${time} stdout F {"message":"Signing"} HSM timed out {id=7}`,
     'between two objects of a line': `${time} stdout F {"message":"Started"} ${message} {"a":1}`,
   })) {
     it(`is found ${where}`, () => {
@@ -217,6 +226,10 @@ describe('a cookie in a JSON record', () => {
       JSON.stringify([failed, record]),
       recordShapes.Loki([failed, record].map((one) => ({ timeMs, text: JSON.stringify(one) }))),
     ]),
+    'a message with a stray quote': layOut([
+      failed,
+      { time, message: 'password=hunter2 was refused: CKR_PIN_INCORRECT' },
+    ]).map((text) => text.replace('password=', 'password="')),
     'JSON in Loki, beside its error': [
       { level: 'error', message: 'cannot reach the HSM', req: { message: 'hunter2' } },
       { level: 'error', message: 'GET /?id=hunter2', url: '/hsm/keys' },
@@ -295,6 +308,14 @@ describe('an indented record after many of its shape', () => {
     const others = Array.from({ length: 1000 }, (_, at) => record(`Served ${letters(at)}`));
     const last = record(`${time} INFO Served again`);
     assert.deepEqual(read([...others, last].join('\n')).texts.slice(1000), read(last).texts);
+  });
+
+  it('is read although it has a long fingerprint without quotes', () => {
+    const sha = Array<string>(64).fill('a1').join(':');
+    const record = (id: string) =>
+      indent({ time, message: 'Served', cert: { sha }, [id]: 1 }).replace(`"${sha}"`, sha);
+    const others = Array.from({ length: 200 }, (_, at) => record(at % 2 === 0 ? 'a' : 'b'));
+    assert.deepEqual(read([...others, indent(failed)].join('\n')).counts, [1]);
   });
 });
 
