@@ -2,7 +2,10 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { parseExplorerUri } from '../../../src/vscode/addresses/explorerAddress';
+import { ClientTimeline } from '../../../src/answers/explorerModel/client/clientTimeline';
+import { indexClientLog } from '../../../src/log/client/indexing/clientIndex';
+import { atOnce } from '../../../src/log/collections/slices';
+import { exploredSources, parseExplorerUri } from '../../../src/vscode/addresses/explorerAddress';
 import {
   type ExplorerSourceHost,
   openExplorerSource,
@@ -107,4 +110,46 @@ describe('a cluster’s tab that version 0.10.0 stored', () => {
     source.dispose();
     assert.equal(name, 'payments');
   });
+});
+
+describe('the tabs that version 0.12.0 stored', () => {
+  const folder = 'file:///tmp/st13/ws';
+  let uris: readonly string[];
+  let states: TabStates;
+  beforeEach(async () => {
+    const { workspaceState } = await readStored('tabs-0.12.0.json');
+    uris = (workspaceState['explorer tabs'] as { uri: string }[]).map(({ uri }) => uri);
+    states = new TabStates(memento(workspaceState), () => [], assert.ifError);
+  });
+
+  it('give each half of a split explorer its own state', () => {
+    const halves = [1, 2].map((column) => states.get({ ...tab, column }));
+    assert.deepEqual(
+      halves.map((state) => [state?.search, state?.view]),
+      [
+        ['is:failed', 'findings'],
+        ['key:8', 'keys'],
+      ],
+    );
+  });
+
+  it('name both files of a tab with an audit log and a client log', () => {
+    const uri = vscode.Uri.parse(uris.find((one) => one.startsWith('cloudhsm://logs/'))!);
+    assert.deepEqual(exploredSources(parseExplorerUri(uri)!).map(String), [
+      `${folder}/hsm-aaaaaaaaaaa.hsmaudit`,
+      `${folder}/oneLine.json`,
+    ]);
+  });
+
+  for (const name of ['lines.json', 'oneLine.json', 'indented.json', 'app.json']) {
+    it(`select the same record of the client log ${name}`, async () => {
+      const file = path.join(projectRoot, 'test/fixtures/released/clientLogs-0.12.0', name);
+      const log = atOnce(indexClientLog(await readFile(file, 'utf8')));
+      const rows = atOnce(ClientTimeline.build([{ log, name }]));
+      const { selected = '' } = states.get({ uri: `${folder}/${name}`, column: 1 })!;
+      const position = rows.findById(selected)!;
+      assert.equal(rows.idOf(position), selected);
+      assert.match(rows.samples[rows.kinds[position]!]!.message, /Incorrect authentication/);
+    });
+  }
 });

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { parseCheckpoint } from '../../../../src/cluster/checkpoints/checkpointFile';
 import { subscriptionRecord } from '../../../fixtures/containers/recordForms';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk } from '../fakeIo';
@@ -236,6 +237,22 @@ describe('verify', () => {
         assert.deepEqual([code, stderr], [0, '']);
         assert.match(stdout, /^Events: 4 same\.\nVerified against /m);
       }
+    });
+
+    it('verifies against a checkpoint of 0.12.0, and reads its cluster, predecessor and retention', async () => {
+      const against = 'test/fixtures/released/checkpoint-0.12.0.json';
+      const { code, stdout } = await runOnDisk(['verify', log, '--against', against]);
+      assert.equal(code, 0);
+      assert.match(stdout, /^Events: 4 same\.$/m);
+      const { cluster, previous, expiry } = parseCheckpoint(readFileSync(against, 'utf8'));
+      assert.deepEqual(
+        [cluster, previous?.slice(0, 8), expiry],
+        [
+          'cluster-abcdefghij2',
+          '81ec447e',
+          { days: 400, before: Date.parse('2025-11-29T01:26:26.792Z') },
+        ],
+      );
     });
 
     it('verifies against evidence with a report, whose logs are in two forms', async () => {
