@@ -222,7 +222,7 @@ export const secretPatterns = {
   quotedInProse: secretAfter(
     String.raw`\b(?:password|passphrase|pin|secret)\s+(?:is\s+)?(?=["'“][^\s,:}\]])`,
   ),
-  statedInProse: secretAfter(String.raw`\b(?:password|passphrase|pin)\s+is\s+${noWord}`),
+  statedInProse: secretAfter(String.raw`\b(?:password|passphrase|pin)\s+is:?\s+(?!CKR_)${noWord}`),
   // A setting without `=`
   settingWithoutEquals: secretAfter(
     String.raw`${afterPrefix}\s{0,64}${wholeName}\s+${noWord}(?!CKR_)`,

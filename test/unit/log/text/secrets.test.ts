@@ -65,6 +65,7 @@ const examples: Record<PatternName, string> = {
 const examplesInContext = {
   'a PIN beside a PKCS #11 library': 'libcloudhsm_pkcs11.so bob:hunter22',
   'an option of loginHSM without a space': 'loginHSM -u CU -s bob -phunter22',
+  'a passphrase that is stated with a colon': 'the passphrase is: hunter22',
   'a continued command': 'tool --password \\\n  hunter22',
   'an argument on the next line': '- --password\n- hunter22',
   'the value of an entry': '- name: HSM_PASSWORD\n  type: text\n  value: hunter22',
