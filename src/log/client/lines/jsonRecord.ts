@@ -43,6 +43,10 @@ const messageNames = 'log|@?message|MESSAGE|msg';
 const messageName = new RegExp(`^(?:${messageNames})$`);
 /** Among other text, only JSON with one of these is taken for a record of a log. */
 export const recordNames = `${messageNames}|event|@mt?|_raw|timeUnixNano`;
+/** An object or array with such a name describes an error. */
+const exceptionName = /^(?:err|error|exc|exceptions?|thrown|throwable)$/i;
+/** So does an array with such a name. An object may be a stack of CloudFormation. */
+const frameListName = /^(?:stack_?(?:trace)?|backtrace|traceback)$/i;
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */
@@ -66,6 +70,8 @@ export interface JsonRecord {
   readonly members: RecordMember[];
   /** The elements of its arrays, and the objects that it stores under ids. */
   readonly nested: JsonRecord[];
+  /** The JSON of its exceptions, with their types and stack frames. */
+  readonly exceptions: string[];
 }
 
 /** An id ends in a digit, has two in a row or is hexadecimal. */
@@ -88,7 +94,7 @@ export function parseJsonRecord(json: string): JsonRecord {
   const textOf = ({ start, end }: JsonNode): string => json.slice(start, end);
 
   function read(node: JsonNode): JsonRecord {
-    const record: JsonRecord = { text: textOf(node), members: [], nested: [] };
+    const record: JsonRecord = { text: textOf(node), members: [], nested: [], exceptions: [] };
     const line = node.kind === 'array' && lokiStart.test(record.text) && node.children[1];
     if (line) add(record, line, 'line', 'body', 0, true);
     else add(record, node, '', node.kind === 'string' ? undefined : 'wrapper', 0, true);
@@ -108,6 +114,7 @@ export function parseJsonRecord(json: string): JsonRecord {
   ): void {
     const { kind, start, children } = node;
     if (role === 'ignored') return;
+    if (children.length > 0 && isException(name, kind)) record.exceptions.push(textOf(node));
     const isString = kind === 'string' || (kind === 'literal' && isLooseText(json, node));
     if (isString || kind === 'literal')
       record.members.push({ name, role, value: textOf(node), start, isString, isListed, depth });
@@ -132,6 +139,10 @@ export function parseJsonRecord(json: string): JsonRecord {
   }
 
   return read(parseJsonTree(json));
+}
+
+function isException(name: string, kind: JsonNode['kind']): boolean {
+  return exceptionName.test(name) || (kind === 'array' && frameListName.test(name));
 }
 
 /** Whether words outside quotes can be read as a string. After a stray quote, they may begin with a password. */

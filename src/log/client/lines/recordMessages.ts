@@ -147,8 +147,8 @@ function isFailure(
     const firstLine = text.replace(/[\r\n].*/s, '');
     return member.role === 'error' ? `${member.name}: ${firstLine}` : firstLine;
   });
-  if (isJudgedWhole(context, messages)) texts.push(context.record.text);
-  if (!texts.some((text) => isErrorText(text, context.level))) return false;
+  const judged = [...texts, ...listJudgedJson(context, messages)];
+  if (!judged.some((text) => isErrorText(text, context.level))) return false;
   const isAboutHsm = ({ member, text }: RecordMessage): boolean =>
     hasHsmOrPkcs11Name(text) || isClientText(member) || isKnownError(member);
   return (
@@ -227,13 +227,24 @@ function isJudgedWhole({ lacksLine }: RecordContext, messages: readonly RecordMe
   return lacksLine && messages[0]?.member.role !== 'body';
 }
 
-/** Whether a member that is not shown names the HSM. The logger and the message of a nested exception always count. */
+/** The parts of a record that may show it to be an error, although its messages do not. */
+function listJudgedJson(
+  context: RecordContext,
+  messages: readonly RecordMessage[],
+): readonly string[] {
+  const { text, exceptions } = context.record;
+  const errors = exceptions.filter(hasHsmName).map((one) => `error: ${one}`);
+  return isJudgedWhole(context, messages) ? [text, ...errors] : errors;
+}
+
+/** Whether a member that is not shown names the HSM. The logger, an exception and a nested message always count. */
 function namesHsmBeside(context: RecordContext, messages: readonly RecordMessage[]): boolean {
   const { record, isPrintedError } = context;
   // A name such as `hsm-rotate` may be that of the service, and says nothing about its error.
   const isCause = ({ value }: RecordMember): boolean =>
     (value.includes(' ') || /^cloudhsm$/i.test(value)) && hasHsmName(value);
   if (isPrintedError && listMembers(record).some(isCause)) return true;
+  if (record.exceptions.some(hasHsmName)) return true;
   const isWhole = isJudgedWhole(context, messages);
   const isJudged = ({ role, depth }: RecordMember): boolean =>
     role === 'logger' || (role === 'line' && depth > 0) || (isWhole && role !== 'source');
@@ -261,7 +272,7 @@ function completeError(context: RecordContext, messages: RecordMessage[]): void 
   const facts = findFacts(context);
   if (facts.length === 0 && !namesHsmBeside(context, messages)) return;
   if (isForwarded(messages[0]?.member)) return;
-  const texts = isJudgedWhole(context, messages) ? [record.text] : [];
+  const texts = listJudgedJson(context, messages);
   if (level !== undefined && messages.length === 0 && isErrorLevel(level.value))
     messages.push({ member: level, text: level.value });
   const error = messages.find(({ text }) => hasClientMark(text)) ?? messages[0];

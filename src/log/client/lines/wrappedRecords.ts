@@ -202,8 +202,11 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     if (first === undefined) return records;
     first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
     first.isAboutHsm ??= isAboutHsm;
-    const isLevelled = level !== undefined && !isRetry && (role !== 'body' || isErrorLevel(level));
-    if (isLevelled && (at === 0 || first.part !== undefined) && !ownLevel.test(first.text))
+    if (
+      !isRetry &&
+      (at === 0 || first.part !== undefined) &&
+      takesLevel(member, first, level, isIndented)
+    )
       first.level ??= level;
     return records;
   });
@@ -249,13 +252,27 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
   return own.sort(byStart);
 }
 
+/** Whether the level of a record applies to the first line of one of its members. */
+function takesLevel(
+  { role, depth }: RecordMember,
+  { text, part }: WrappedRecord,
+  level: string | undefined,
+  isIndented: boolean,
+): boolean {
+  if (level === undefined || ownLevel.test(text)) return false;
+  if (!isErrorLevel(level)) return role !== 'body';
+  const mayBeRequest = depth > 0 && part === undefined && (isIndented || role === 'body');
+  return !mayBeRequest || hasHsmOrPkcs11Name(text);
+}
+
+/** Whether a line makes the error of its record one about the HSM. */
+function isCause({ text, level, isAboutHsm = false }: WrappedRecord): boolean {
+  if (isAboutHsm || (mayReportError(level) && hasHsmOrPkcs11Name(text))) return true;
+  return hasClientMark(text) || findClientMessage(text) !== undefined;
+}
+
 /** Of JSON that Loki lists, only an error about the HSM is shown: its message, its cause and its stack trace. */
 function keepFailure(records: readonly WrappedRecord[]): readonly WrappedRecord[] {
-  const isCause = ({ text, level, isAboutHsm = false }: WrappedRecord): boolean =>
-    isAboutHsm ||
-    (mayReportError(level) && hasHsmOrPkcs11Name(text)) ||
-    hasClientMark(text) ||
-    findClientMessage(text) !== undefined;
   if (!records.some(isCause)) return [];
   return records.filter((one) => one.part !== undefined || isCause(one) || isTraceText(one.text));
 }
@@ -316,12 +333,12 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
     !members.some(isClientText) &&
     !isForwarded(findMainMessage(record));
   const hasOtherText = !isContainer && record.members.some(({ name }) => name === '');
-  const isWhole = isUnknown || hasOtherText || isAnswerJson(json) || !hasLines(record);
-  if ((isWhole && cell === undefined) || looksLikeClientLog(prefix) || isErrorText(prefix))
-    return undefined;
-  const records = isWhole
-    ? addOrigin(splitMergedRecords(json.trim()), record)
-    : unwrapJson(record, members.some(isLineMember) ? 'compact' : 'lines');
+  if (looksLikeClientLog(prefix) || isErrorText(prefix)) return undefined;
+  const isSplit = !isUnknown && !hasOtherText && !isAnswerJson(json) && hasLines(record);
+  const lines = isSplit ? unwrapJson(record, members.some(isLineMember) ? 'compact' : 'lines') : [];
+  const isWhole = !isSplit || (!isContainer && !isSingle && lacksCause(lines, record));
+  if (isWhole && cell === undefined) return undefined;
+  const records = isWhole ? addOrigin(splitMergedRecords(json.trim()), record) : lines;
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped)) return undefined;
@@ -330,6 +347,12 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
     if (!isContainer) one.searched = line;
   }
   return records;
+}
+
+/** Whether a logger's error names the HSM only outside these lines of it, as in its context. */
+function lacksCause(lines: readonly WrappedRecord[], record: JsonRecord): boolean {
+  if (!isErrorLevel(findRecordLevel(record)?.value ?? '') || !hasHsmName(record.text)) return false;
+  return !lines.some((one) => one.hasCopy === true || isCause(one));
 }
 
 function splitMergedRecords(line: string): readonly WrappedRecord[] {

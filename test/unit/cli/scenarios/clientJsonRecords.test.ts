@@ -32,6 +32,10 @@ describe('a failure in a JSON record', () => {
   for (const [where, members] of Object.entries({
     'in a nested exception': { message: 'No luck', thrown: { message: 'the HSM is gone' } },
     'in a list of exceptions': { event: 'No luck', exception: [{ value: 'the HSM is gone' }] },
+    'in a list of stack frames': {
+      message: 'No luck',
+      thrown: { message: 'No luck here', extendedStackTrace: [{ class: 'sun.security.pkcs11.A' }] },
+    },
     'in an unknown member': { msg: 'Cannot log in', detail },
     'in its result': { message: 'Cannot log in', result: detail },
     'in a nested list': { msg: 'No luck', call: { err: [message] } },
@@ -48,6 +52,36 @@ describe('a failure in a JSON record', () => {
         assert.deepEqual(read(text).counts, [2], text);
     });
   }
+
+  it('is found in a warning if only the type of its exception names the HSM', () => {
+    const exc = { Message: 'The pool is empty', type: 'com.amazonaws.cloudhsm.jce.Trouble' };
+    const record = { time, level: 'warn', message: 'Payment 7', exc };
+    for (const text of [...layOut([record]), `${time} stdout F ${JSON.stringify(record)}`])
+      assert.deepEqual(read(text).counts, [1], text);
+  });
+
+  it('is found after a prefix if only its context names the HSM', () => {
+    const thrown = { message: 'The pool is empty' };
+    const record = { ...failed, message: 'No luck', thrown, context: { provider: 'CloudHSM' } };
+    assert.deepEqual(read(`${time} stdout F ${JSON.stringify(record)}`).counts, [1]);
+  });
+
+  it('is not made of the name of a stack of CloudFormation, or of counts of errors', () => {
+    const members = { stack: { name: 'hsm-prod' }, errors: { hsm: 0 } };
+    for (const text of layOut([{ time, level: 'warn', message: 'Deployed', ...members }]))
+      assert.deepEqual(read(text).counts, [], text);
+  });
+
+  it('is not the body of a request that comes before its message', () => {
+    for (const name of ['body', 'message', 'event']) {
+      const http = { [name]: 'token=abc&note=please sign' };
+      const { counts, first } = read(
+        indent([message, 'The database is down'].map((one) => ({ http, ...failed, message: one }))),
+      );
+      assert.deepEqual(counts, [1]);
+      assert.equal(first?.line.message, message);
+    }
+  });
 
   it('is found in quoted JSON, whose other members are not shown', () => {
     const data = JSON.stringify({ detail, cookie: 'hunter2' });
