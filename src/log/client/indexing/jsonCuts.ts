@@ -5,7 +5,7 @@ import { isLogRecord, type JsonLayout } from '../lines/fileHead';
 import {
   findMainMessage,
   isDocument,
-  isLooseText,
+  isUnquotedLine,
   lokiEntry,
   namedValue,
   parseJsonRecord,
@@ -104,8 +104,7 @@ export function cutJson(
   function cutUnquoted(at: number): number {
     const end = findMatchEnd(unquotedText, text, at);
     if (end < 0) return Math.max(at + 1, findMatchEnd(separator, text, at));
-    const isLine = looksLikeClientLog(text.slice(at, end)) && isLooseText(text, { start: at, end });
-    return isLine ? cut(at, end) : end;
+    return isUnquotedLine(text, at, end) ? cut(at, end) : end;
   }
 
   /** The name of the string is no longer known, so only its lines from the client are shown. */

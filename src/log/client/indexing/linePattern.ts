@@ -56,10 +56,10 @@ export const maxPatternBytes = 2048;
 /**
  * Captures hexadecimal ids and decimal numbers. The earlier alternatives skip digits where one
  * particular value matters, which a trial would miss: escapes, addresses (two may be equal), and
- * names such as Hsm1 and pkcs11.
+ * names such as Hsm1, pkcs11 and p11.
  */
 const numbers =
-  /\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?:pkcs|PKCS#?)\d+|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x|;[a-z]=)[\da-f]+\b)|(\d+)/g;
+  /\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?:pkcs|PKCS#?)\d+|\b[pP]\d\d\b|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x|;[a-z]=)[\da-f]+\b)|(\d+)/g;
 
 const latin1 = new TextDecoder('latin1');
 

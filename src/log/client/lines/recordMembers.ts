@@ -39,6 +39,11 @@ export function isHsmError(member: RecordMember): boolean {
   return role === 'error' && (isClientText(member) || (hasHsmName(value) && isErrorText(value)));
 }
 
+/** Whether it names the HSM in words, as a provider or in a class. A name such as `hsm-rotate` may be that of the service. */
+export function namesHsmAsCause({ value }: RecordMember): boolean {
+  return (/ |^cloudhsm$/i.test(value) || /^[a-z\d.]+\.[A-Z]\w+$/.test(value)) && hasHsmName(value);
+}
+
 /** Whether a message is what another logger wrote: a line with a header, a line of a trace, or JSON. */
 export function isForwarded(member: RecordMember | undefined): boolean {
   return (

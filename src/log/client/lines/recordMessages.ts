@@ -29,6 +29,7 @@ import {
   isForwarded,
   isKnownError,
   isLineMember,
+  namesHsmAsCause,
 } from './recordMembers';
 
 export interface RecordMessage {
@@ -147,13 +148,23 @@ function isFailure(
     const firstLine = text.replace(/[\r\n].*/s, '');
     return member.role === 'error' ? `${member.name}: ${firstLine}` : firstLine;
   });
-  const judged = [...texts, ...listJudgedJson(context, messages)];
-  if (!judged.some((text) => isErrorText(text, context.level))) return false;
+  if (isJudgedWhole(context, messages)) texts.push(context.record.text);
+  if (!reportsError(context.record, texts, context.level)) return false;
   const isAboutHsm = ({ member, text }: RecordMessage): boolean =>
     hasHsmOrPkcs11Name(text) || isClientText(member) || isKnownError(member);
   return (
     messages.some(isAboutHsm) || namesHsmBeside(context, messages) || findFacts(context).length > 0
   );
+}
+
+/** Whether one of these texts of a record is an error. An exception about the HSM is one without any word for trouble. */
+function reportsError(
+  { exceptionTexts }: JsonRecord,
+  texts: readonly string[],
+  level: string | undefined,
+): boolean {
+  if (mayReportError(level) && exceptionTexts.some(hasHsmName)) return true;
+  return texts.some((text) => isErrorText(text, level));
 }
 
 /** All but the plain messages, with their names. A search finds these even if their rows show only a part. */
@@ -227,24 +238,11 @@ function isJudgedWhole({ lacksLine }: RecordContext, messages: readonly RecordMe
   return lacksLine && messages[0]?.member.role !== 'body';
 }
 
-/** The parts of a record that may show it to be an error, although its messages do not. */
-function listJudgedJson(
-  context: RecordContext,
-  messages: readonly RecordMessage[],
-): readonly string[] {
-  const { text, exceptions } = context.record;
-  const errors = exceptions.filter(hasHsmName).map((one) => `error: ${one}`);
-  return isJudgedWhole(context, messages) ? [text, ...errors] : errors;
-}
-
 /** Whether a member that is not shown names the HSM. The logger, an exception and a nested message always count. */
 function namesHsmBeside(context: RecordContext, messages: readonly RecordMessage[]): boolean {
   const { record, isPrintedError } = context;
-  // A name such as `hsm-rotate` may be that of the service, and says nothing about its error.
-  const isCause = ({ value }: RecordMember): boolean =>
-    (value.includes(' ') || /^cloudhsm$/i.test(value)) && hasHsmName(value);
-  if (isPrintedError && listMembers(record).some(isCause)) return true;
-  if (record.exceptions.some(hasHsmName)) return true;
+  if (isPrintedError && listMembers(record).some(namesHsmAsCause)) return true;
+  if (record.exceptionTexts.some(hasHsmName)) return true;
   const isWhole = isJudgedWhole(context, messages);
   const isJudged = ({ role, depth }: RecordMember): boolean =>
     role === 'logger' || (role === 'line' && depth > 0) || (isWhole && role !== 'source');
@@ -272,12 +270,12 @@ function completeError(context: RecordContext, messages: RecordMessage[]): void 
   const facts = findFacts(context);
   if (facts.length === 0 && !namesHsmBeside(context, messages)) return;
   if (isForwarded(messages[0]?.member)) return;
-  const texts = listJudgedJson(context, messages);
+  const texts = isJudgedWhole(context, messages) ? [record.text] : [];
   if (level !== undefined && messages.length === 0 && isErrorLevel(level.value))
     messages.push({ member: level, text: level.value });
   const error = messages.find(({ text }) => hasClientMark(text)) ?? messages[0];
   if (error === undefined || isForwarded(error.member)) return;
-  if (![error.text, ...texts].some((text) => isErrorText(text, level?.value))) return;
+  if (!reportsError(record, [error.text, ...texts], level?.value)) return;
   error.isAboutHsm = true;
   if (hasSecret(error.text) || messages.some(({ text }) => ownStructure.test(text))) return;
   const added = facts.slice(0, 8).filter(({ value }) => !error.text.includes(value));

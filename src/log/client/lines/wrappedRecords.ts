@@ -33,7 +33,14 @@ import {
   type RecordMember,
 } from './jsonRecord';
 import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
-import { isClientText, isForwarded, isHsmError, isKnownError, isLineMember } from './recordMembers';
+import {
+  isClientText,
+  isForwarded,
+  isHsmError,
+  isKnownError,
+  isLineMember,
+  namesHsmAsCause,
+} from './recordMembers';
 import { chooseMessages, listNamedMembers } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
 
@@ -202,11 +209,11 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     if (first === undefined) return records;
     first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
     first.isAboutHsm ??= isAboutHsm;
-    if (
+    const isLevelled =
+      level !== undefined &&
       !isRetry &&
-      (at === 0 || first.part !== undefined) &&
-      takesLevel(member, first, level, isIndented)
-    )
+      (isErrorLevel(level) ? !isRequest(member, record, isIndented) : role !== 'body');
+    if (isLevelled && (at === 0 || first.part !== undefined) && !ownLevel.test(first.text))
       first.level ??= level;
     return records;
   });
@@ -252,17 +259,12 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
   return own.sort(byStart);
 }
 
-/** Whether the level of a record applies to the first line of one of its members. */
-function takesLevel(
-  { role, depth }: RecordMember,
-  { text, part }: WrappedRecord,
-  level: string | undefined,
-  isIndented: boolean,
-): boolean {
-  if (level === undefined || ownLevel.test(text)) return false;
-  if (!isErrorLevel(level)) return role !== 'body';
-  const mayBeRequest = depth > 0 && part === undefined && (isIndented || role === 'body');
-  return !mayBeRequest || hasHsmOrPkcs11Name(text);
+/** Whether a nested message is likely part of a request, and so no error, although its record is one. */
+function isRequest(member: RecordMember, record: JsonRecord, isIndented: boolean): boolean {
+  const { role, depth, value } = member;
+  if (depth === 0 || role === 'error' || (!isIndented && role !== 'body')) return false;
+  if (hasHsmOrPkcs11Name(value) || record.exceptionTexts.includes(value)) return false;
+  return findMainMessage(record) !== undefined;
 }
 
 /** Whether a line makes the error of its record one about the HSM. */
@@ -351,8 +353,10 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
 
 /** Whether a logger's error names the HSM only outside these lines of it, as in its context. */
 function lacksCause(lines: readonly WrappedRecord[], record: JsonRecord): boolean {
-  if (!isErrorLevel(findRecordLevel(record)?.value ?? '') || !hasHsmName(record.text)) return false;
-  return !lines.some((one) => one.hasCopy === true || isCause(one));
+  if (!isErrorLevel(findRecordLevel(record)?.value ?? '')) return false;
+  // A line with copies is a shipper's, whose other members are never shown.
+  if (lines.some((one) => one.hasCopy === true || isCause(one))) return false;
+  return listMembers(record).some(namesHsmAsCause);
 }
 
 function splitMergedRecords(line: string): readonly WrappedRecord[] {

@@ -66,6 +66,26 @@ describe('a failure in a JSON record', () => {
     assert.deepEqual(read(`${time} stdout F ${JSON.stringify(record)}`).counts, [1]);
   });
 
+  it('is not made of a random token in an exception, or of the name of a host', () => {
+    const err = { message: 'Refused', config: { headers: { Authorization: 'Bearer eyJhHSMx9' } } };
+    const record = { ...failed, message: 'No luck', err, hostname: 'hsm-signer-1' };
+    for (const text of [...layOut([record]), `${time} stdout F ${JSON.stringify(record)}`])
+      assert.deepEqual(read(text).counts, [], text);
+  });
+
+  it('is found by the word “token” in its exception or in its only message', () => {
+    const nested = { message: 'Token was removed' };
+    for (const members of [{ error: nested, message: 'No luck' }, { data: nested }])
+      for (const text of layOut([{ time, level: 'error', ...members }]))
+        assert.deepEqual(read(text).counts, [1], text);
+  });
+
+  it('is found by “p11” after many records that have “p12” there', () => {
+    const line = (file: string) =>
+      `${JSON.stringify({ ...failed, message: 'No', err: { file } })}\n`;
+    assert.deepEqual(read(line('keys.p12').repeat(400) + line('keys.p11')).counts, [1]);
+  });
+
   it('is not made of the name of a stack of CloudFormation, or of counts of errors', () => {
     const members = { stack: { name: 'hsm-prod' }, errors: { hsm: 0 } };
     for (const text of layOut([{ time, level: 'warn', message: 'Deployed', ...members }]))
@@ -264,6 +284,15 @@ describe('a cookie in a JSON record', () => {
       failed,
       { time, message: 'password=hunter2 was refused: CKR_PIN_INCORRECT' },
     ]).map((text) => text.replace('password=', 'password="')),
+    'an error with a copy of its message, after a prefix': [
+      `${time} stdout F ${JSON.stringify({
+        level: 'error',
+        message: 'The call failed',
+        err: { message: 'The call failed' },
+        provider: 'CloudHSM',
+        cookie: 'hunter2',
+      })}`,
+    ],
     'JSON in Loki, beside its error': [
       { level: 'error', message: 'cannot reach the HSM', req: { message: 'hunter2' } },
       { level: 'error', message: 'GET /?id=hunter2', url: '/hsm/keys' },

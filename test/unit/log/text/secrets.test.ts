@@ -112,6 +112,7 @@ const quotings: Record<string, (text: string) => string> = {
 };
 
 const harmless = [
+  'The result for the password is: CKR_PIN_INCORRECT',
   'Login with password failed.',
   'Login with password authentication: CKR_PIN_INCORRECT',
   'Login with password (attempt 2)',
