@@ -49,8 +49,6 @@ export const recordNames = `${messageNames}|event|@mt?|_raw|timeUnixNano`;
 const exceptionName = /^(?:err|error|exc|exceptions?|thrown|throwable)$/i;
 /** So does an array with such a name. An object may be a stack of CloudFormation. */
 const frameListName = /^(?:stack_?(?:trace)?|backtrace|traceback)$/i;
-/** What an exception keeps of its call. A random token there may well contain the letters “hsm”. */
-const callName = /^(?:config|req|request|res|response|headers|body|locals|vars)$/i;
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */
@@ -74,8 +72,8 @@ export interface JsonRecord {
   readonly members: RecordMember[];
   /** The elements of its arrays, and the objects that it stores under ids. */
   readonly nested: JsonRecord[];
-  /** The strings in its exceptions, such as their types, messages and stack frames. */
-  readonly exceptionTexts: string[];
+  /** The JSON of its exceptions, with their types and stack frames. */
+  readonly exceptions: string[];
 }
 
 /** An id ends in a digit, has two in a row or is hexadecimal. */
@@ -98,7 +96,7 @@ export function parseJsonRecord(json: string): JsonRecord {
   const textOf = ({ start, end }: JsonNode): string => json.slice(start, end);
 
   function read(node: JsonNode): JsonRecord {
-    const record: JsonRecord = { text: textOf(node), members: [], nested: [], exceptionTexts: [] };
+    const record: JsonRecord = { text: textOf(node), members: [], nested: [], exceptions: [] };
     const line = node.kind === 'array' && lokiStart.test(record.text) && node.children[1];
     if (line) add(record, line, 'line', 'body', 0, true);
     else add(record, node, '', node.kind === 'string' ? undefined : 'wrapper', 0, true);
@@ -118,8 +116,7 @@ export function parseJsonRecord(json: string): JsonRecord {
   ): void {
     const { kind, start, children } = node;
     if (role === 'ignored') return;
-    if (children.length > 0 && isException(name, kind))
-      for (const one of listStrings(node)) record.exceptionTexts.push(textOf(one));
+    if (children.length > 0 && isException(name, kind)) record.exceptions.push(textOf(node));
     const isString =
       kind === 'string' || (kind === 'literal' && isUnquotedLine(json, start, node.end));
     if (isString || kind === 'literal')
@@ -149,11 +146,6 @@ export function parseJsonRecord(json: string): JsonRecord {
 
 function isException(name: string, kind: JsonNode['kind']): boolean {
   return exceptionName.test(name) || (kind === 'array' && frameListName.test(name));
-}
-
-function listStrings(node: JsonNode): readonly JsonNode[] {
-  if (callName.test(node.name ?? '')) return [];
-  return node.kind === 'string' ? [node] : node.children.flatMap(listStrings);
 }
 
 /** Whether words outside quotes are a line of the client. After a stray quote, they may begin with a password. */

@@ -15,7 +15,6 @@ import {
   findMainMessage,
   findRecordLevel,
   hasMessageName,
-  listMembers,
   type JsonRecord,
   type RecordMember,
 } from './jsonRecord';
@@ -29,7 +28,7 @@ import {
   isForwarded,
   isKnownError,
   isLineMember,
-  namesHsmAsCause,
+  namesHsmInJson,
 } from './recordMembers';
 
 export interface RecordMessage {
@@ -159,11 +158,11 @@ function isFailure(
 
 /** Whether one of these texts of a record is an error. An exception about the HSM is one without any word for trouble. */
 function reportsError(
-  { exceptionTexts }: JsonRecord,
+  { exceptions }: JsonRecord,
   texts: readonly string[],
   level: string | undefined,
 ): boolean {
-  if (mayReportError(level) && exceptionTexts.some(hasHsmName)) return true;
+  if (mayReportError(level) && exceptions.some(namesHsmInJson)) return true;
   return texts.some((text) => isErrorText(text, level));
 }
 
@@ -241,8 +240,8 @@ function isJudgedWhole({ lacksLine }: RecordContext, messages: readonly RecordMe
 /** Whether a member that is not shown names the HSM. The logger, an exception and a nested message always count. */
 function namesHsmBeside(context: RecordContext, messages: readonly RecordMessage[]): boolean {
   const { record, isPrintedError } = context;
-  if (isPrintedError && listMembers(record).some(namesHsmAsCause)) return true;
-  if (record.exceptionTexts.some(hasHsmName)) return true;
+  if (isPrintedError && namesHsmInJson(record.text)) return true;
+  if (record.exceptions.some(namesHsmInJson)) return true;
   const isWhole = isJudgedWhole(context, messages);
   const isJudged = ({ role, depth }: RecordMember): boolean =>
     role === 'logger' || (role === 'line' && depth > 0) || (isWhole && role !== 'source');

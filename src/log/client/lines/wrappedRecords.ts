@@ -39,7 +39,7 @@ import {
   isHsmError,
   isKnownError,
   isLineMember,
-  namesHsmAsCause,
+  namesHsmInJson,
 } from './recordMembers';
 import { chooseMessages, listNamedMembers } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
@@ -203,8 +203,9 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     const isLine = role === 'line' && !member.isListed;
     const mayBeRequest = !isLine && !isNamed && text.includes('{') && !isClientText(member);
     const all = splitMessage(text, start, start + value.length, mayBeRequest);
-    const isListedJson = member.isListed && role === 'body' && text.startsWith('{');
-    const records = isListedJson && mayBeRequest ? keepFailure(all) : all;
+    const isStoredJson = role === 'body' && text.startsWith('{');
+    const records = isStoredJson && member.isListed && mayBeRequest ? keepFailure(all) : all;
+    if (isStoredJson && !member.isListed) markHsmError(records, text);
     const [first] = records;
     if (first === undefined) return records;
     first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
@@ -263,7 +264,8 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
 function isRequest(member: RecordMember, record: JsonRecord, isIndented: boolean): boolean {
   const { role, depth, value } = member;
   if (depth === 0 || role === 'error' || (!isIndented && role !== 'body')) return false;
-  if (hasHsmOrPkcs11Name(value) || record.exceptionTexts.includes(value)) return false;
+  if (hasHsmOrPkcs11Name(value) || record.exceptions.some((one) => one.includes(value)))
+    return false;
   return findMainMessage(record) !== undefined;
 }
 
@@ -271,6 +273,13 @@ function isRequest(member: RecordMember, record: JsonRecord, isIndented: boolean
 function isCause({ text, level, isAboutHsm = false }: WrappedRecord): boolean {
   if (isAboutHsm || (mayReportError(level) && hasHsmOrPkcs11Name(text))) return true;
   return hasClientMark(text) || findClientMessage(text) !== undefined;
+}
+
+/** Marks a logger's error if its JSON names the HSM only outside the lines that are shown, as in its context. */
+function markHsmError(records: readonly WrappedRecord[], json: string): void {
+  const error = records.find(({ level }) => isErrorLevel(level ?? ''));
+  if (error !== undefined && !records.some(isCause) && namesHsmInJson(json))
+    error.isAboutHsm = true;
 }
 
 /** Of JSON that Loki lists, only an error about the HSM is shown: its message, its cause and its stack trace. */
@@ -335,28 +344,21 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
     !members.some(isClientText) &&
     !isForwarded(findMainMessage(record));
   const hasOtherText = !isContainer && record.members.some(({ name }) => name === '');
-  if (looksLikeClientLog(prefix) || isErrorText(prefix)) return undefined;
-  const isSplit = !isUnknown && !hasOtherText && !isAnswerJson(json) && hasLines(record);
-  const lines = isSplit ? unwrapJson(record, members.some(isLineMember) ? 'compact' : 'lines') : [];
-  const isWhole = !isSplit || (!isContainer && !isSingle && lacksCause(lines, record));
-  if (isWhole && cell === undefined) return undefined;
-  const records = isWhole ? addOrigin(splitMergedRecords(json.trim()), record) : lines;
+  const isWhole = isUnknown || hasOtherText || isAnswerJson(json) || !hasLines(record);
+  if ((isWhole && cell === undefined) || looksLikeClientLog(prefix) || isErrorText(prefix))
+    return undefined;
+  const records = isWhole
+    ? addOrigin(splitMergedRecords(json.trim()), record)
+    : unwrapJson(record, members.some(isLineMember) ? 'compact' : 'lines');
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped)) return undefined;
+  if (!isShipped && !isForwarded(findMainMessage(record))) markHsmError(records, json);
   for (const one of records) {
     if (cell !== undefined) Object.assign(one, { start: 0, end: line.length });
     if (!isContainer) one.searched = line;
   }
   return records;
-}
-
-/** Whether a logger's error names the HSM only outside these lines of it, as in its context. */
-function lacksCause(lines: readonly WrappedRecord[], record: JsonRecord): boolean {
-  if (!isErrorLevel(findRecordLevel(record)?.value ?? '')) return false;
-  // A line with copies is a shipper's, whose other members are never shown.
-  if (lines.some((one) => one.hasCopy === true || isCause(one))) return false;
-  return listMembers(record).some(namesHsmAsCause);
 }
 
 function splitMergedRecords(line: string): readonly WrappedRecord[] {

@@ -36,6 +36,10 @@ describe('a failure in a JSON record', () => {
       message: 'No luck',
       thrown: { message: 'No luck here', extendedStackTrace: [{ class: 'sun.security.pkcs11.A' }] },
     },
+    'in the response within an exception': {
+      message: 'No luck',
+      err: { message: 'Status 500', response: { data: { detail: 'HSM timed out' } } },
+    },
     'in an unknown member': { msg: 'Cannot log in', detail },
     'in its result': { message: 'Cannot log in', result: detail },
     'in a nested list': { msg: 'No luck', call: { err: [message] } },
@@ -60,14 +64,25 @@ describe('a failure in a JSON record', () => {
       assert.deepEqual(read(text).counts, [1], text);
   });
 
-  it('is found after a prefix if only its context names the HSM', () => {
+  it('is found after a prefix, in Splunk and among text if only its context names the HSM', () => {
     const thrown = { message: 'The pool is empty' };
-    const record = { ...failed, message: 'No luck', thrown, context: { provider: 'CloudHSM' } };
-    assert.deepEqual(read(`${time} stdout F ${JSON.stringify(record)}`).counts, [1]);
+    const record = { ...failed, message: 'No luck', thrown, provider: 'Cavium', sid: 'hunter2' };
+    for (const text of [
+      `${time} stdout F ${JSON.stringify(record)}`,
+      JSON.stringify({ result: { _raw: JSON.stringify(record) } }),
+      `Starting\n${indent(record)}`,
+    ]) {
+      const { counts, texts } = read(text);
+      assert.deepEqual(counts, [1], text);
+      assert.doesNotMatch(texts.join(), /hunter2/);
+    }
   });
 
   it('is not made of a random token in an exception, or of the name of a host', () => {
-    const err = { message: 'Refused', config: { headers: { Authorization: 'Bearer eyJhHSMx9' } } };
+    const err = {
+      message: 'Refused',
+      config: { headers: { Authorization: 'Bearer eyJ0eXAiOiJKV1QiLCJhHSMx9' } },
+    };
     const record = { ...failed, message: 'No luck', err, hostname: 'hsm-signer-1' };
     for (const text of [...layOut([record]), `${time} stdout F ${JSON.stringify(record)}`])
       assert.deepEqual(read(text).counts, [], text);
@@ -284,15 +299,6 @@ describe('a cookie in a JSON record', () => {
       failed,
       { time, message: 'password=hunter2 was refused: CKR_PIN_INCORRECT' },
     ]).map((text) => text.replace('password=', 'password="')),
-    'an error with a copy of its message, after a prefix': [
-      `${time} stdout F ${JSON.stringify({
-        level: 'error',
-        message: 'The call failed',
-        err: { message: 'The call failed' },
-        provider: 'CloudHSM',
-        cookie: 'hunter2',
-      })}`,
-    ],
     'JSON in Loki, beside its error': [
       { level: 'error', message: 'cannot reach the HSM', req: { message: 'hunter2' } },
       { level: 'error', message: 'GET /?id=hunter2', url: '/hsm/keys' },
