@@ -66,6 +66,12 @@ export async function showOpcodeHover(window: VSCodeWindow): Promise<Crop> {
   const line = text.slice(0, theft).split('\n').length;
   await openRawLog(window, text);
   await window.goToLine(line);
+  // The hover closes if the hints or the finding are drawn after it.
+  await window.page
+    .locator('.view-line', { hasText: /Wrap\skey.*\(inferred\)/ })
+    .first()
+    .waitFor();
+  await window.page.locator('.squiggly-warning').first().waitFor();
   assert.match(await window.hover('CN_WRAP_KEY', line), /signing_app.*exported/s);
   return cropToEditor(window);
 }
