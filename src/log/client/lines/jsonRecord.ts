@@ -45,10 +45,6 @@ const messageNames = 'log|@?message|MESSAGE|msg';
 const messageName = new RegExp(`^(?:${messageNames})$`);
 /** Among other text, only JSON with one of these is taken for a record of a log. */
 export const recordNames = `${messageNames}|event|@mt?|_raw|timeUnixNano`;
-/** An object or array with such a name describes an error. */
-const exceptionName = /^(?:err|error|exc|exceptions?|thrown|throwable)$/i;
-/** So does an array with such a name. An object may be a stack of CloudFormation. */
-const frameListName = /^(?:stack_?(?:trace)?|backtrace|traceback)$/i;
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */
@@ -72,8 +68,6 @@ export interface JsonRecord {
   readonly members: RecordMember[];
   /** The elements of its arrays, and the objects that it stores under ids. */
   readonly nested: JsonRecord[];
-  /** The JSON of its exceptions, with their types and stack frames. */
-  readonly exceptions: string[];
 }
 
 /** An id ends in a digit, has two in a row or is hexadecimal. */
@@ -96,7 +90,7 @@ export function parseJsonRecord(json: string): JsonRecord {
   const textOf = ({ start, end }: JsonNode): string => json.slice(start, end);
 
   function read(node: JsonNode): JsonRecord {
-    const record: JsonRecord = { text: textOf(node), members: [], nested: [], exceptions: [] };
+    const record: JsonRecord = { text: textOf(node), members: [], nested: [] };
     const line = node.kind === 'array' && lokiStart.test(record.text) && node.children[1];
     if (line) add(record, line, 'line', 'body', 0, true);
     else add(record, node, '', node.kind === 'string' ? undefined : 'wrapper', 0, true);
@@ -116,7 +110,6 @@ export function parseJsonRecord(json: string): JsonRecord {
   ): void {
     const { kind, start, children } = node;
     if (role === 'ignored') return;
-    if (children.length > 0 && isException(name, kind)) record.exceptions.push(textOf(node));
     const isString =
       kind === 'string' || (kind === 'literal' && isUnquotedLine(json, start, node.end));
     if (isString || kind === 'literal')
@@ -142,10 +135,6 @@ export function parseJsonRecord(json: string): JsonRecord {
   }
 
   return read(parseJsonTree(json));
-}
-
-function isException(name: string, kind: JsonNode['kind']): boolean {
-  return exceptionName.test(name) || (kind === 'array' && frameListName.test(name));
 }
 
 /** Whether words outside quotes are a line of the client. After a stray quote, they may begin with a password. */

@@ -11,10 +11,6 @@ import { hasClientMark, looksLikeClientLog } from './looksLikeClientLog';
 const prose = /[ \\]|[A-Z]_[A-Z]|xception|rror|::|[Hh]sm|HSM|kcs|KCS/;
 /** A longer value is more than a time, as where two records have run together. */
 const maxTimeLength = 40;
-/** With digits in several places, it is a token. One in thirty of a thousand characters has the letters “hsm”. */
-const longWord = /[\w+=-]{20,}/g;
-/** A value such as `hsm-signer-1` or the tag `hsm`, but not `cloudhsm-pkcs11`. */
-const serviceName = /"(?![a-z\d.-]*(?:cloudhsm|pkcs))[a-z\d.]+-[a-z\d.-]+"|"hsm"(?! ?:)/g;
 
 /** Whether it is a line of the log: by its name, or as a failure of the client. */
 export function isLineMember(member: RecordMember): boolean {
@@ -43,11 +39,9 @@ export function isHsmError(member: RecordMember): boolean {
   return role === 'error' && (isClientText(member) || (hasHsmName(value) && isErrorText(value)));
 }
 
-/** Whether a part of a record names the HSM, other than by chance in a random token, or in the name of a service. */
-export function namesHsmInJson(json: string): boolean {
-  if (!hasHsmName(json)) return false;
-  const withoutTokens = json.replace(longWord, (word) => (/\d\D+\d/.test(word) ? '' : word));
-  return hasHsmName(withoutTokens.replace(serviceName, ''));
+/** Whether it names the host or the service, as `hsm-rotate` does, and so says nothing about an error. */
+export function isServiceName({ role, depth, value }: RecordMember): boolean {
+  return role === 'source' || (depth === 0 && /^(?:[a-z\d]+-)*hsm(?:-[a-z\d]+)*$/.test(value));
 }
 
 /** Whether a message is what another logger wrote: a line with a header, a line of a trace, or JSON. */

@@ -28,7 +28,6 @@ import {
   isForwarded,
   isKnownError,
   isLineMember,
-  namesHsmInJson,
 } from './recordMembers';
 
 export interface RecordMessage {
@@ -45,8 +44,6 @@ interface RecordContext {
   readonly record: JsonRecord;
   /** Whether each member is on its own line of the file. Then errors and timed lines are shown at any depth. */
   readonly isIndented: boolean;
-  /** Whether it is an error among other text, whose cause may be in any member. */
-  readonly isPrintedError: boolean;
   /** Its main message, unless that may be the body of a request. */
   readonly lead: RecordMember | undefined;
   readonly level: string | undefined;
@@ -69,8 +66,7 @@ export function chooseMessages(record: JsonRecord, layout: JsonLayout): readonly
     (lacksLine && (main.isListed || isForwarded(main) || hasHsmName(main.value)));
   const lead = isLead ? main : undefined;
   const level = findRecordLevel(record)?.value;
-  const isPrintedError = layout === 'mixed' && isErrorLevel(level ?? '');
-  const context = { record, isIndented, isPrintedError, lead, level, lacksLine };
+  const context = { record, isIndented, lead, level, lacksLine };
   const found = findMessages(context);
   const isShown = (one: RecordMessage): boolean => isShownAlone(one, lead, layout);
   const doubtful = found.filter((one) => !isShown(one));
@@ -148,22 +144,12 @@ function isFailure(
     return member.role === 'error' ? `${member.name}: ${firstLine}` : firstLine;
   });
   if (isJudgedWhole(context, messages)) texts.push(context.record.text);
-  if (!reportsError(context.record, texts, context.level)) return false;
+  if (!texts.some((text) => isErrorText(text, context.level))) return false;
   const isAboutHsm = ({ member, text }: RecordMessage): boolean =>
     hasHsmOrPkcs11Name(text) || isClientText(member) || isKnownError(member);
   return (
     messages.some(isAboutHsm) || namesHsmBeside(context, messages) || findFacts(context).length > 0
   );
-}
-
-/** Whether one of these texts of a record is an error. An exception about the HSM is one without any word for trouble. */
-function reportsError(
-  { exceptions }: JsonRecord,
-  texts: readonly string[],
-  level: string | undefined,
-): boolean {
-  if (mayReportError(level) && exceptions.some(namesHsmInJson)) return true;
-  return texts.some((text) => isErrorText(text, level));
 }
 
 /** All but the plain messages, with their names. A search finds these even if their rows show only a part. */
@@ -237,11 +223,11 @@ function isJudgedWhole({ lacksLine }: RecordContext, messages: readonly RecordMe
   return lacksLine && messages[0]?.member.role !== 'body';
 }
 
-/** Whether a member that is not shown names the HSM. The logger, an exception and a nested message always count. */
+/** Whether a member that is not shown names the HSM. The logger and the message of a nested exception always count. */
 function namesHsmBeside(context: RecordContext, messages: readonly RecordMessage[]): boolean {
-  const { record, isPrintedError } = context;
-  if (isPrintedError && namesHsmInJson(record.text)) return true;
-  if (record.exceptions.some(namesHsmInJson)) return true;
+  const { record } = context;
+  const listed = messages.length > 0 ? record.nested[0]?.members : undefined;
+  if (listed?.some(({ role, value }) => role === 'line' && hasHsmName(value))) return true;
   const isWhole = isJudgedWhole(context, messages);
   const isJudged = ({ role, depth }: RecordMember): boolean =>
     role === 'logger' || (role === 'line' && depth > 0) || (isWhole && role !== 'source');
@@ -274,7 +260,7 @@ function completeError(context: RecordContext, messages: RecordMessage[]): void 
     messages.push({ member: level, text: level.value });
   const error = messages.find(({ text }) => hasClientMark(text)) ?? messages[0];
   if (error === undefined || isForwarded(error.member)) return;
-  if (!reportsError(record, [error.text, ...texts], level?.value)) return;
+  if (![error.text, ...texts].some((text) => isErrorText(text, level?.value))) return;
   error.isAboutHsm = true;
   if (hasSecret(error.text) || messages.some(({ text }) => ownStructure.test(text))) return;
   const added = facts.slice(0, 8).filter(({ value }) => !error.text.includes(value));

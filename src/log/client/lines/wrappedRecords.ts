@@ -39,7 +39,7 @@ import {
   isHsmError,
   isKnownError,
   isLineMember,
-  namesHsmInJson,
+  isServiceName,
 } from './recordMembers';
 import { chooseMessages, listNamedMembers } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
@@ -82,6 +82,8 @@ const levelWord = /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=/;
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
 const ownLevel =
   /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s|Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
+/** A string without spaces that is a value, and not a name. */
+const quotedWord = /(?<=[:[,\s])"[^"\s]*"(?! ?:)/g;
 const header =
   /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
 
@@ -204,16 +206,14 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     const mayBeRequest = !isLine && !isNamed && text.includes('{') && !isClientText(member);
     const all = splitMessage(text, start, start + value.length, mayBeRequest);
     const isStoredJson = role === 'body' && text.startsWith('{');
-    const records = isStoredJson && member.isListed && mayBeRequest ? keepFailure(all) : all;
-    if (isStoredJson && !member.isListed) markHsmError(records, text);
+    const isDoubtful = isStoredJson && mayBeRequest && member.isListed;
+    const records = isDoubtful ? keepFailure(all) : all;
+    if (isStoredJson && !isDoubtful && hasHsmName(text)) markHsmError(all, parseJsonRecord(text));
     const [first] = records;
     if (first === undefined) return records;
     first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
     first.isAboutHsm ??= isAboutHsm;
-    const isLevelled =
-      level !== undefined &&
-      !isRetry &&
-      (isErrorLevel(level) ? !isRequest(member, record, isIndented) : role !== 'body');
+    const isLevelled = level !== undefined && !isRetry && takesLevel(member, level, record, layout);
     if (isLevelled && (at === 0 || first.part !== undefined) && !ownLevel.test(first.text))
       first.level ??= level;
     return records;
@@ -237,6 +237,7 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
   if (nested.length > 0 && (hasOwn || level !== undefined))
     own = own.concat(nested.shift() ?? []).sort(byStart);
   if (!hasOwn && own[0] !== undefined) own[0].level ??= level;
+  if (layout === 'mixed' && !isPart) markHsmError(own, record);
   if (!hasOwn && own.length + nested.length + lines.length === 0)
     own = createPlaceholder(record, messages[0]?.member, layout);
   const named = isIndented ? listNamedMembers(messages) : '';
@@ -260,32 +261,53 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
   return own.sort(byStart);
 }
 
-/** Whether a nested message is likely part of a request, and so no error, although its record is one. */
-function isRequest(member: RecordMember, record: JsonRecord, isIndented: boolean): boolean {
+/** Whether the level of a record says how serious this member of it is. */
+function takesLevel(
+  member: RecordMember,
+  level: string,
+  record: JsonRecord,
+  layout: JsonLayout,
+): boolean {
   const { role, depth, value } = member;
-  if (depth === 0 || role === 'error' || (!isIndented && role !== 'body')) return false;
-  if (hasHsmOrPkcs11Name(value) || record.exceptions.some((one) => one.includes(value)))
-    return false;
-  return findMainMessage(record) !== undefined;
+  if (!isErrorLevel(level)) {
+    // The exception of a warning is an error by itself.
+    const isException = mayReportError(level) && depth > 0 && isClientText(member);
+    return role !== 'body' && !isException;
+  }
+  // Beside the record's own message, a nested one may be that of a request.
+  const mayBeRequest =
+    depth > 0 && role !== 'error' && (role === 'body' || isIndentedLayout(layout));
+  return !mayBeRequest || hasHsmOrPkcs11Name(value) || findMainMessage(record) === undefined;
 }
 
-/** Whether a line makes the error of its record one about the HSM. */
-function isCause({ text, level, isAboutHsm = false }: WrappedRecord): boolean {
-  if (isAboutHsm || (mayReportError(level) && hasHsmOrPkcs11Name(text))) return true;
-  return hasClientMark(text) || findClientMessage(text) !== undefined;
+/** Whether a line is an error about the HSM. */
+function isFailure({ text, level, isAboutHsm = false }: WrappedRecord): boolean {
+  if (isAboutHsm || hasClientMark(text) || findClientMessage(text) !== undefined) return true;
+  return hasHsmOrPkcs11Name(text) && isErrorText(text, level);
 }
 
-/** Marks a logger's error if its JSON names the HSM only outside the lines that are shown, as in its context. */
-function markHsmError(records: readonly WrappedRecord[], json: string): void {
-  const error = records.find(({ level }) => isErrorLevel(level ?? ''));
-  if (error !== undefined && !records.some(isCause) && namesHsmInJson(json))
-    error.isAboutHsm = true;
+/** Judges a record whole, as if it were text, if none of its lines is a failure. The cause may be in any member. */
+function markHsmError(lines: readonly WrappedRecord[], record: JsonRecord): void {
+  if (!hasHsmName(record.text) || lines.some(isFailure)) return;
+  const level = findRecordLevel(record)?.value;
+  const names = new Set(
+    listMembers(record)
+      .filter(isServiceName)
+      .map(({ value }) => `"${value}"`),
+  );
+  const text = record.text.replace(quotedWord, (one) => (names.has(one) ? '' : one));
+  const isError = isErrorLevel(level ?? '') || isErrorText(text, level);
+  const main = lines.find(({ part }) => part === 'message') ?? lines[0];
+  if (main !== undefined && isError && hasHsmName(text)) main.isAboutHsm = true;
 }
 
 /** Of JSON that Loki lists, only an error about the HSM is shown: its message, its cause and its stack trace. */
-function keepFailure(records: readonly WrappedRecord[]): readonly WrappedRecord[] {
-  if (!records.some(isCause)) return [];
-  return records.filter((one) => one.part !== undefined || isCause(one) || isTraceText(one.text));
+function keepFailure(lines: readonly WrappedRecord[]): readonly WrappedRecord[] {
+  if (!lines.some(isFailure)) return [];
+  return lines.filter(
+    (one) =>
+      one.part !== undefined || isFailure(one) || hasHsmName(one.text) || isTraceText(one.text),
+  );
 }
 
 /** A record of a document that shows nothing still needs a row, for a search to find it. */
@@ -353,7 +375,7 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped)) return undefined;
-  if (!isShipped && !isForwarded(findMainMessage(record))) markHsmError(records, json);
+  if (!isShipped) markHsmError(records, record);
   for (const one of records) {
     if (cell !== undefined) Object.assign(one, { start: 0, end: line.length });
     if (!isContainer) one.searched = line;

@@ -32,14 +32,7 @@ describe('a failure in a JSON record', () => {
   for (const [where, members] of Object.entries({
     'in a nested exception': { message: 'No luck', thrown: { message: 'the HSM is gone' } },
     'in a list of exceptions': { event: 'No luck', exception: [{ value: 'the HSM is gone' }] },
-    'in a list of stack frames': {
-      message: 'No luck',
-      thrown: { message: 'No luck here', extendedStackTrace: [{ class: 'sun.security.pkcs11.A' }] },
-    },
-    'in the response within an exception': {
-      message: 'No luck',
-      err: { message: 'Status 500', response: { data: { detail: 'HSM timed out' } } },
-    },
+    'the message of a listed exception': { message: 'No luck', exc: [{ message: 'HSM is gone' }] },
     'in an unknown member': { msg: 'Cannot log in', detail },
     'in its result': { message: 'Cannot log in', result: detail },
     'in a nested list': { msg: 'No luck', call: { err: [message] } },
@@ -57,54 +50,50 @@ describe('a failure in a JSON record', () => {
     });
   }
 
-  it('is found in a warning if only the type of its exception names the HSM', () => {
-    const exc = { Message: 'The pool is empty', type: 'com.amazonaws.cloudhsm.jce.Trouble' };
-    const record = { time, level: 'warn', message: 'Payment 7', exc };
-    for (const text of [...layOut([record]), `${time} stdout F ${JSON.stringify(record)}`])
-      assert.deepEqual(read(text).counts, [1], text);
+  for (const [where, members] of Object.entries({
+    'its provider': { thrown: { message: 'The pool is empty' }, provider: 'Cavium' },
+    'a stack frame': {
+      thrown: { message: 'Gone', extendedStackTrace: [{ class: 'org.x.Pkcs11RsaSha256Signer' }] },
+    },
+    'the exception of a warning': {
+      level: 'warn',
+      exc: { message: 'Cannot sign', type: 'com.amazonaws.cloudhsm.jce.Trouble' },
+    },
+  })) {
+    it(`is found after a prefix, in Splunk and among text if only ${where} names the HSM`, () => {
+      const record = { ...failed, message: 'Payment 7', ...members, sid: 'hunter2' };
+      for (const text of [
+        `${time} stdout F ${JSON.stringify(record)}`,
+        JSON.stringify({ result: { _raw: JSON.stringify(record) } }),
+        `Starting\n${indent(record)}`,
+      ]) {
+        const { counts, texts } = read(text);
+        assert.deepEqual(counts, [1], text);
+        assert.doesNotMatch(texts.join(), /hunter2/);
+      }
+    });
+  }
+
+  it('is found in a warning by the type of its exception', () => {
+    const record = { time, level: 'warn', err: { type: 'Pkcs11Error' }, msg: 'Payment 7' };
+    for (const text of layOut([record])) assert.deepEqual(read(text).counts, [1], text);
   });
 
-  it('is found after a prefix, in Splunk and among text if only its context names the HSM', () => {
-    const thrown = { message: 'The pool is empty' };
-    const record = { ...failed, message: 'No luck', thrown, provider: 'Cavium', sid: 'hunter2' };
-    for (const text of [
-      `${time} stdout F ${JSON.stringify(record)}`,
-      JSON.stringify({ result: { _raw: JSON.stringify(record) } }),
-      `Starting\n${indent(record)}`,
-    ]) {
-      const { counts, texts } = read(text);
-      assert.deepEqual(counts, [1], text);
-      assert.doesNotMatch(texts.join(), /hunter2/);
-    }
-  });
-
-  it('is not made of a random token in an exception, or of the name of a host', () => {
-    const err = {
-      message: 'Refused',
-      config: { headers: { Authorization: 'Bearer eyJ0eXAiOiJKV1QiLCJhHSMx9' } },
-    };
-    const record = { ...failed, message: 'No luck', err, hostname: 'hsm-signer-1' };
+  it('is not made of the name of a host', () => {
+    const record = { ...failed, message: 'No luck', err: { message: 'Gone' }, hostname: 'hsm01' };
     for (const text of [...layOut([record]), `${time} stdout F ${JSON.stringify(record)}`])
       assert.deepEqual(read(text).counts, [], text);
   });
 
-  it('is found by the word “token” in its exception or in its only message', () => {
-    const nested = { message: 'Token was removed' };
-    for (const members of [{ error: nested, message: 'No luck' }, { data: nested }])
-      for (const text of layOut([{ time, level: 'error', ...members }]))
-        assert.deepEqual(read(text).counts, [1], text);
+  it('is found by the word “token” in its only message, which is nested', () => {
+    for (const text of layOut([{ time, level: 'error', data: { message: 'Token was removed' } }]))
+      assert.deepEqual(read(text).counts, [1], text);
   });
 
   it('is found by “p11” after many records that have “p12” there', () => {
     const line = (file: string) =>
-      `${JSON.stringify({ ...failed, message: 'No', err: { file } })}\n`;
+      `${JSON.stringify({ ...failed, message: undefined, msg: 'No', file })}\n`;
     assert.deepEqual(read(line('keys.p12').repeat(400) + line('keys.p11')).counts, [1]);
-  });
-
-  it('is not made of the name of a stack of CloudFormation, or of counts of errors', () => {
-    const members = { stack: { name: 'hsm-prod' }, errors: { hsm: 0 } };
-    for (const text of layOut([{ time, level: 'warn', message: 'Deployed', ...members }]))
-      assert.deepEqual(read(text).counts, [], text);
   });
 
   it('is not the body of a request that comes before its message', () => {
