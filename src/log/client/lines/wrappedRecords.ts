@@ -4,17 +4,9 @@
  */
 import * as l10n from '@vscode/l10n';
 import { countLines } from '../../text/countLines';
-import { findClientMessage } from '../reference/messages';
 import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
-import {
-  hasHsmName,
-  hasHsmOrPkcs11Name,
-  isErrorLevel,
-  isErrorText,
-  isTraceText,
-  mayReportError,
-} from './errorForms';
+import { hasHsmName, isErrorLevel, isErrorText, mayReportError } from './errorForms';
 import { isIndentedLayout, isLogRecord, isSearchResult, type JsonLayout } from './fileHead';
 import { stripHeaderTime } from './headerTime';
 import {
@@ -32,15 +24,9 @@ import {
   type JsonRecord,
   type RecordMember,
 } from './jsonRecord';
-import { hasClientMark, looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
-import {
-  isClientText,
-  isForwarded,
-  isHsmError,
-  isKnownError,
-  isLineMember,
-  isServiceName,
-} from './recordMembers';
+import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
+import { isClientText, isForwarded, isHsmError, isKnownError, isLineMember } from './recordMembers';
+import { keepFailure, markHsmError, takesLevel } from './recordFailures';
 import { chooseMessages, listNamedMembers } from './recordMessages';
 import { cellsOf, findRowMessage } from './tableRows';
 
@@ -82,8 +68,6 @@ const levelWord = /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=/;
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
 const ownLevel =
   /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s|Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
-/** A string without spaces that is a value, and not a name. */
-const quotedWord = /(?<=[:[,\s])"[^"\s]*"(?! ?:)/g;
 const header =
   /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
 
@@ -259,55 +243,6 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     own.push(one);
   }
   return own.sort(byStart);
-}
-
-/** Whether the level of a record says how serious this member of it is. */
-function takesLevel(
-  member: RecordMember,
-  level: string,
-  record: JsonRecord,
-  layout: JsonLayout,
-): boolean {
-  const { role, depth, value } = member;
-  if (!isErrorLevel(level)) {
-    // The exception of a warning is an error by itself.
-    const isException = mayReportError(level) && depth > 0 && isClientText(member);
-    return role !== 'body' && !isException;
-  }
-  // Beside the record's own message, a nested one may be that of a request.
-  const mayBeRequest =
-    depth > 0 && role !== 'error' && (role === 'body' || isIndentedLayout(layout));
-  return !mayBeRequest || hasHsmOrPkcs11Name(value) || findMainMessage(record) === undefined;
-}
-
-/** Whether a line is an error about the HSM. */
-function isFailure({ text, level, isAboutHsm = false }: WrappedRecord): boolean {
-  if (isAboutHsm || hasClientMark(text) || findClientMessage(text) !== undefined) return true;
-  return hasHsmOrPkcs11Name(text) && isErrorText(text, level);
-}
-
-/** Judges a record whole, as if it were text, if none of its lines is a failure. The cause may be in any member. */
-function markHsmError(lines: readonly WrappedRecord[], record: JsonRecord): void {
-  if (!hasHsmName(record.text) || lines.some(isFailure)) return;
-  const level = findRecordLevel(record)?.value;
-  const names = new Set(
-    listMembers(record)
-      .filter(isServiceName)
-      .map(({ value }) => `"${value}"`),
-  );
-  const text = record.text.replace(quotedWord, (one) => (names.has(one) ? '' : one));
-  const isError = isErrorLevel(level ?? '') || isErrorText(text, level);
-  const main = lines.find(({ part }) => part === 'message') ?? lines[0];
-  if (main !== undefined && isError && hasHsmName(text)) main.isAboutHsm = true;
-}
-
-/** Of JSON that Loki lists, only an error about the HSM is shown: its message, its cause and its stack trace. */
-function keepFailure(lines: readonly WrappedRecord[]): readonly WrappedRecord[] {
-  if (!lines.some(isFailure)) return [];
-  return lines.filter(
-    (one) =>
-      one.part !== undefined || isFailure(one) || hasHsmName(one.text) || isTraceText(one.text),
-  );
 }
 
 /** A record of a document that shows nothing still needs a row, for a search to find it. */
