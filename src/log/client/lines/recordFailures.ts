@@ -1,4 +1,5 @@
 /** Judges the lines of a JSON record by what the rest of the record says. */
+import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
 import {
   hasHsmName,
@@ -29,6 +30,8 @@ interface RecordLine {
 
 /** A string without spaces that is a value, and not a name. */
 const quotedWord = /(?<=[:[,\s])"[^"\s]*"(?! ?:)/g;
+/** `"errors": []` reports no error. */
+const emptyMember = /"\w{1,64}" ?: {0,2}(?:\[\]|\{\}|""|null|false)/g;
 
 /** Whether the level of a record says how serious this member of it is. */
 export function takesLevel(
@@ -64,7 +67,9 @@ export function markHsmError(lines: readonly RecordLine[], record: JsonRecord): 
       .filter(isServiceName)
       .map(({ value }) => `"${value}"`),
   );
-  const text = record.text.replace(quotedWord, (one) => (names.has(one) ? '' : one));
+  const text = maskSecrets(record.text)
+    .replace(emptyMember, '')
+    .replace(quotedWord, (one) => (names.has(one) ? '' : one));
   const isError = isErrorLevel(level ?? '') || isErrorText(text, level);
   const main = lines.find(({ part }) => part === 'message') ?? lines[0];
   if (main !== undefined && isError && hasHsmName(text)) main.isAboutHsm = true;

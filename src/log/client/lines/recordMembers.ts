@@ -33,10 +33,11 @@ function hasClientText(member: RecordMember): boolean {
   return (needsMark || value.includes('\\')) && hasClientMark(unescapeJson(value));
 }
 
-/** Whether it is a member such as `error`, and its value alone reports an error about the HSM. */
-export function isHsmError(member: RecordMember): boolean {
+/** Whether it is a member such as `error` about the HSM. On a line of its own, any word for trouble is enough. */
+export function isHsmError(member: RecordMember, isIndented: boolean): boolean {
   const { role, value } = member;
-  return role === 'error' && (isClientText(member) || (hasHsmName(value) && isErrorText(value)));
+  if (role !== 'error') return false;
+  return isClientText(member) || (isIndented && hasHsmName(value) && isErrorText(value));
 }
 
 /** Whether it names the host or the service, as `hsm-rotate` does, and so says nothing about an error. */

@@ -4,9 +4,10 @@
  */
 import * as l10n from '@vscode/l10n';
 import { countLines } from '../../text/countLines';
+import { maskSecrets } from '../../text/secrets';
 import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
-import { hasHsmName, isErrorLevel, isErrorText, mayReportError } from './errorForms';
+import { hasHsmName, isErrorText, mayReportError } from './errorForms';
 import { isIndentedLayout, isLogRecord, isSearchResult, type JsonLayout } from './fileHead';
 import { stripHeaderTime } from './headerTime';
 import {
@@ -181,7 +182,8 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
     !record.members.some((one) => isClientText(one) || isKnownError(one));
   const level = findRecordLevel(record)?.value;
   // An application may log a failed call as `info`, because it tries again.
-  const isRetry = !mayReportError(level) && record.members.some(isHsmError);
+  const isRetry =
+    !mayReportError(level) && record.members.some((one) => isHsmError(one, isIndented));
   const messages = isSkipped ? [] : chooseMessages(record, layout);
   const members = messages.map(({ member, text, isNamed = false, isAboutHsm }, at) => {
     const { start, value, role } = member;
@@ -310,6 +312,11 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped)) return undefined;
+  // A tab ends a mask, unless it stays escaped.
+  const hasTab = records.some(
+    ({ text }) => text.includes('\t') && maskSecrets(text).includes('*\t'),
+  );
+  if (hasTab && !isShipped) return undefined;
   if (!isShipped) markHsmError(records, record);
   for (const one of records) {
     if (cell !== undefined) Object.assign(one, { start: 0, end: line.length });

@@ -79,6 +79,15 @@ describe('a failure in a JSON record', () => {
     for (const text of layOut([record])) assert.deepEqual(read(text).counts, [1], text);
   });
 
+  it('is not made of a masked token, or of an empty list of errors', () => {
+    const err = { message: 'Refused', headers: { Authorization: 'Bearer eyJhHSMx9' } };
+    for (const record of [
+      { ...failed, message: 'No luck', err },
+      { time, message: 'Healthy', hsm: 'up', errors: [] },
+    ])
+      assert.deepEqual(read(`Starting\n${indent(record)}`).counts, []);
+  });
+
   it('is not made of the name of a host', () => {
     const record = { ...failed, message: 'No luck', err: { message: 'Gone' }, hostname: 'hsm01' };
     for (const text of [...layOut([record]), `${time} stdout F ${JSON.stringify(record)}`])
@@ -288,6 +297,9 @@ describe('a cookie in a JSON record', () => {
       failed,
       { time, message: 'password=hunter2 was refused: CKR_PIN_INCORRECT' },
     ]).map((text) => text.replace('password=', 'password="')),
+    'a password with a tab, after a prefix': [
+      `${time} stdout F ${JSON.stringify({ ...failed, message: `${message} password=a1\thunter2` })}`,
+    ],
     'JSON in Loki, beside its error': [
       { level: 'error', message: 'cannot reach the HSM', req: { message: 'hunter2' } },
       { level: 'error', message: 'GET /?id=hunter2', url: '/hsm/keys' },
