@@ -67,7 +67,7 @@ export function markHsmError(lines: readonly RecordLine[], record: JsonRecord): 
       .filter(isServiceName)
       .map(({ value }) => `"${value}"`),
   );
-  const text = maskSecrets(record.text)
+  const text = maskSecrets(record.text.replace(/\n\s*/g, ''))
     .replace(emptyMember, '')
     .replace(quotedWord, (one) => (names.has(one) ? '' : one));
   const isError = isErrorLevel(level ?? '') || isErrorText(text, level);
