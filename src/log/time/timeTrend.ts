@@ -53,6 +53,19 @@ export class TimeTrend {
     this.isLastCoarse = isCoarse;
   }
 
+  /**
+   * A faster `add` for the usual step, between times with fractions. It leaves out `risesWithinSeconds`.
+   * @returns false if the step is of another kind, and was not added
+   */
+  addIfRising(time: number): boolean {
+    if (!(time >= this.last) || this.isLastCoarse || Number.isInteger(time / secondMs))
+      return false;
+    if (time > this.last) this.rises++;
+    this.spanMs += time - this.last;
+    this.last = time;
+    return true;
+  }
+
   /** Like `add`, in the year that is nearest to the last time, so that January follows December. */
   addWithoutYear(time: number, mayJitter: boolean): void {
     const date = new Date(time);

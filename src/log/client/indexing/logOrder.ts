@@ -136,10 +136,11 @@ export class LogOrder<Extra = undefined> {
   }
 
   private addTimes(piece: ClientPiece): void {
-    const { times } = piece.columns;
+    const { times, threads } = piece.columns;
     const { links } = piece.rows;
     // To save time, the text of a line is read only while the direction is open.
     let isOpen = this.held !== undefined;
+    const isSettled = this.hasRisen && !this.isSearchResult;
     let isTimed = false;
     for (let row = 0; row < times.length; row++) {
       const { isJournal, printed } = this;
@@ -158,7 +159,8 @@ export class LogOrder<Extra = undefined> {
       isTimed = true;
       // A time of day that falls far, or past midnight, was put on the next day.
       if ((link & RowLink.inheritsDate) !== 0 && time - printed.last > dayMs / 2) continue;
-      this.addRecord(piece, row, line);
+      if (isSettled && printed.addIfRising(time)) this.thread = threads[row] ?? 0;
+      else this.addRecord(piece, row, line);
     }
   }
 
