@@ -67,10 +67,10 @@ export function markHsmError(lines: readonly RecordLine[], record: JsonRecord): 
       .filter(isServiceName)
       .map(({ value }) => `"${value}"`),
   );
-  const text = maskSecrets(record.text.replace(/\n\s*/g, ''))
-    .replace(emptyMember, '')
-    .replace(quotedWord, (one) => (names.has(one) ? '' : one));
-  const isError = isErrorLevel(level ?? '') || isErrorText(text, level);
+  const text = maskSecrets(record.text.replace(/\n\s*/g, '')).replace(quotedWord, (one) =>
+    names.has(one) ? '' : one,
+  );
+  const isError = isErrorLevel(level ?? '') || isErrorText(text.replace(emptyMember, ''), level);
   const main = lines.find(({ part }) => part === 'message') ?? lines[0];
   if (main !== undefined && isError && hasHsmName(text)) main.isAboutHsm = true;
 }

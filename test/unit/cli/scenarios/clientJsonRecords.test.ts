@@ -52,6 +52,7 @@ describe('a failure in a JSON record', () => {
 
   for (const [where, members] of Object.entries({
     'its provider': { thrown: { message: 'The pool is empty' }, provider: 'Cavium' },
+    'a member that is false': { thrown: { message: 'Gone' }, hsmConnected: false },
     'a stack frame': {
       thrown: { message: 'Gone', extendedStackTrace: [{ class: 'org.x.Pkcs11RsaSha256Signer' }] },
     },
