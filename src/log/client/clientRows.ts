@@ -24,7 +24,7 @@ export interface ClientRows {
   timeMs(row: number): number | undefined;
   /** As printed, but without colours and passwords. */
   text(row: number): string;
-  /** Like `text`, with the other members of a JSON record in which a search looks. Never shown. */
+  /** Like `text`, with the JSON record that it is from. For searches only. */
   searchedText(row: number): string;
   /** A number for `isSameSource`. */
   source(row: number): number;

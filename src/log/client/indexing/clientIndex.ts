@@ -128,6 +128,7 @@ export class ClientIndex {
         cursor.read(row, (at, texts, part) =>
           texts.searchedText(at, part.patterns[part.kinds[at] ?? 0]),
         ),
+      recordText: (row) => cursor.read(row, (at, texts) => texts.recordText(at)),
       source: (row) => cursor.read(row, (at, _, part) => part.threads?.[at] ?? 0),
       timeMs: (row) => (Number.isNaN(times[row]) ? undefined : (times[row] ?? 0) / 1000),
       recordInLine: (row) => cursor.read(row, (at, _, part) => part.places?.[at] ?? 0),

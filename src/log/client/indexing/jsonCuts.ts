@@ -3,7 +3,6 @@ import { findJsonValueEnd, findStringEnd } from '../../containers/json/jsonCutte
 import { unquotedText } from '../../containers/json/jsonTree';
 import { isLogRecord, type JsonLayout } from '../lines/fileHead';
 import {
-  findMainMessage,
   isDocument,
   isUnquotedLine,
   lokiEntry,
@@ -64,8 +63,6 @@ export function cutJson(
   beginsInString = false,
 ): Cuts {
   const cuts: Cuts = { starts: [], ends: [], length: 0 };
-  /** Whether the current line of an indented document has had the name of a member. */
-  let isAfterName = false;
   const cut = (start: number, end: number): number => {
     cuts.starts.push(start);
     cuts.ends.push(end);
@@ -94,10 +91,7 @@ export function cutJson(
       letter === '"' ? findMatchEnd(looseMember, text, at) : findRecordEnd(text, at, mayWait);
     if (end === undefined || (mayWait && letter === '"' && end + 1 >= text.length))
       return undefined;
-    isAfterName ||= letter === '"' && layout === 'indented';
-    const isValue = isAfterName && letter !== '"';
-    const isCut = end > at + 2 && !(isValue && wouldStayWhole(text.slice(at, end)));
-    return isCut ? cut(at, end) : Math.max(at + 1, letter === '"' ? end : 0);
+    return end > at + 2 ? cut(at, end) : Math.max(at + 1, letter === '"' ? end : 0);
   }
 
   /** Skips what stands between values, unless it is a line of the client that has lost its quote. */
@@ -125,7 +119,6 @@ export function cutJson(
     cuts.length = at;
     if (at === text.length) break;
     const isLineStart: boolean = at === 0 ? beginsLine : text[at - 1] === '\n';
-    if (isLineStart) isAfterName = false;
     answerEnd = Math.max(answerEnd, findMatchEnd(cliAnswer, text, at));
     const isText: boolean =
       layout === 'mixed' ||
@@ -140,11 +133,6 @@ export function endsInString(text: string, beginsInString: boolean): boolean {
   const json = beginsInString ? `"${text}` : text;
   const quotes = json.slice(json.lastIndexOf('\n') + 1).replace(/\\.?|[^"\\]+/g, '');
   return quotes.length % 2 === 1;
-}
-
-/** JSON on one line may be shown with all its members. That suits a line of a log, but not the value of a member. */
-function wouldStayWhole(json: string): boolean {
-  return !json.includes('\n') && findMainMessage(parseJsonRecord(json))?.role !== 'line';
 }
 
 /** @returns `start` if the bracket opens a document or a list of records; undefined if more text is needed */

@@ -1,8 +1,9 @@
 import { secretClues } from '../../text/secretPatterns';
 import { causeMarks } from '../lineRoles';
-import { decodeRecord, recordClues } from '../lines/decodeClientLine';
+import { decodeRecord } from '../lines/decodeClientLine';
 import { formClues, nameClues } from '../lines/errorForms';
 import { contextClues } from '../lines/lineContext';
+import { recordClues } from '../lines/lineForms';
 import { messageClues } from '../reference/messages';
 import type { LinePattern } from './linePattern';
 import { decodeLineBytes } from './rowTexts';
@@ -18,9 +19,22 @@ const clues = [
   ...contextClues,
   // What `looksLikeClientLog` and `unwrapRecords` also look for, a CSV header, an audit event and a piece of a line.
   ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_', 'stdout P ', 'stderr P '],
+  // In JSON, a function of PKCS #11 and the levels of an error that have none of `formClues`.
+  ...['"C_', 'evel":50', 'evel":60', 'evel": 50', 'evel": 60', '"alert"'],
 ];
 
-const levels = ['warn', 'erro', ' err]', ' ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'];
+const levels = [
+  'warn',
+  'wrn]',
+  'erro',
+  'err]',
+  'ftl]',
+  'fatal',
+  'severe',
+  'crit',
+  'emerg',
+  'panic',
+];
 const traceClues = ['at ', '.go:', ':in ', 'traceback ', 'raise ', 'throw ', '--- End'];
 
 /**
@@ -35,7 +49,7 @@ const anyLevelClues = [
 /** An error or exception without these clues is plain too. Most errors of an application are only counted. */
 const errorClues = [...traceClues, ...causeMarks, ...nameClues, 'ProviderException', '+0x'];
 /** An exception may have no level, and an error no exception. */
-const levelClues = [...levels, 'trace', 'debu', 'info', ' inf]', 'notice'];
+const levelClues = [...levels, 'trace', 'debu', 'info', 'vrb]', 'dbg]', 'inf]', 'notice'];
 const exceptionClues = ['exception', 'error:'];
 
 export function buildClueSets(): readonly (readonly string[])[] {

@@ -1,4 +1,4 @@
-import { hasMessageName, parseJsonRecord } from '../lines/jsonRecord';
+import { isMessage, isSideMember, parseJsonRecord } from '../lines/jsonRecord';
 import { readLineStamp, toRowTimeMs } from '../lines/lineTimes';
 import { unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 import type { ClientFileForm } from './rowTexts';
@@ -49,10 +49,10 @@ function learnShape(json: string, line: WrappedRecord): RegExp {
     const { start, value, role } = member;
     // Colons divide a value without quotes. If its parts matched them too, a failed match would take exponential time.
     const word = member.isString ? '[^\\s",{[]*' : '[\\w.+-]*';
-    let varying = role === undefined && !value.includes(' ') ? word : escape(value);
+    let varying = isSideMember(member) && !value.includes(' ') ? word : escape(value);
     if (role === 'time') varying = '[\\d TZ:.+-]+';
     else if (role === 'source' && value === line.source) varying = '([!#-~]{1,256})';
-    else if (isAlone && hasMessageName(member) && start === line.start) varying = '[^"]+';
+    else if (isAlone && isMessage(member) && start === line.start) varying = '[^"]+';
     pattern += escape(json.slice(end, start)) + varying;
     end = start + value.length;
   }

@@ -1,3 +1,4 @@
+import { maskRecord, type QuotedLine } from '../../text/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { clientOutcome } from '../lineRoles';
 import type { ClientLine } from '../lines/clientLine';
@@ -123,7 +124,20 @@ export class ClientRowTexts {
     const isFirst = this.records[(this.ranges.parts?.[row] ?? 0) - 1]?.searched !== searched;
     const isShort = searched.length < 1 << 16;
     const isLead = isFirst || (isShort && clientOutcome(this.line(row)) === 'failure');
-    return isLead ? `${text}\n${maskSecrets(searched)}` : text;
+    return isLead ? `${text}\n${this.recordText(row)}` : text;
+  }
+
+  /** See `ClientLog`. */
+  recordText(row: number): string | undefined {
+    const { searched } = this.record(row);
+    if (searched === undefined) return undefined;
+    const own = this.ranges.parts?.[row] ?? 0;
+    let part = own;
+    while (this.records[part - 1]?.searched === searched) part--;
+    const lines: QuotedLine[] = [];
+    for (let line; (line = this.records[part]) && line.searched === searched; part++)
+      lines.push({ text: line.text, above: this.contexts.get(row + part - own)?.above });
+    return maskRecord(searched, lines);
   }
 
   wholeLine(row: number): string {

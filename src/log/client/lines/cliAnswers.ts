@@ -33,8 +33,3 @@ export function answerText(line: string): string | undefined {
   const [, plain, escaped = plain, text = escaped] = dataText.exec(line) ?? [];
   return text?.replace(/\\(["'\\])/g, '$1');
 }
-
-/** Whether JSON is an answer or its `data`, rather than a wrapper around a line. */
-export function isAnswerJson(line: string): boolean {
-  return /^\s*(?:\{\s*"error_code": ?\d+,\s*)?"data":/.test(line);
-}

@@ -27,7 +27,7 @@ const hsmWords = ['cryptoki', 'cryptotoken', 'crypto11', 'libp11', 'cavium', '_m
 
 /** A line without any of these, in any case, has no form. */
 export const formClues = [
-  ...['erro', ' err]', ' ftl]', 'severe', 'crit', 'emerg', 'kcs', 'p11', 'hsm'],
+  ...['erro', 'err]', 'ftl]', 'severe', 'crit', 'emerg', 'kcs', 'p11', 'hsm'],
   ...['traceback ', 'warning:', 'caution'],
   ...errorWords,
   ...hsmWords,
@@ -42,12 +42,8 @@ const hsmName = new RegExp(
 /** A desktop has PKCS #11 for its keyring, its trusted certificates and smart cards. */
 const desktopName =
   /gnome(?:-|\\x2d)keyring|(?:keyring[\w-]{0,16}|p11-kit)\/pkcs11|p11-kit-(?:trust|server|client)|gsd-smartcard|p11_child|[+-]P11KIT/;
-/** A function or constant of PKCS #11. */
-const pkcs11Name = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z])/;
 /** These count only in an error of a client log. */
-const weakName = new RegExp(
-  String.raw`${pkcs11Name.source}|\b(?:[Tt]oken|SDK)\b|security\.ProviderException`,
-);
+const weakName = /\b(?:C_[A-Z][a-z]|CK[AKMO]_[A-Z]|(?:[Tt]oken|SDK)\b)|security\.ProviderException/;
 /** A line without any of these, in any case, has neither kind of name. */
 export const nameClues = [
   ...['kcs', 'p11', 'hsm', ...hsmWords, 'token', 'sdk', 'cka_', 'ckk_', 'ckm_', 'cko_'],
@@ -65,7 +61,7 @@ const exception =
 /** An exception with its package name counts at any level, because servers log standard output as INFO. */
 const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
 const level =
-  /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t|^(?=crit: ))(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)| (INF|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
+  /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t|^(?=crit: ))(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)|[ [](VRB|DBG|INF|WRN|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
 /** The levels that mean an error, including the numeric ones of pino and Bunyan. */
 const errorLevel = /^(?:E|F(?!INE)|SEV|CRI|D?PAN|ALERT|[56]0$)/i;
 /** Suffixes that make an error word harmless: a heading such as “error count”, or a value such as `=0`. */
@@ -94,6 +90,11 @@ const caution = /^[\s*=#-]*(?:caution|warning)[\s*=#:!-]*$/i;
 
 export function isTypedCommand(text: string): boolean {
   return command.test(stripHeaderTime(text));
+}
+
+/** Whether Lambda's runtime has printed an error of Python, whose traceback then follows it. */
+export function isLambdaError(text: string): boolean {
+  return /\[ERROR\] [\w.]{1,128}: /.test(text);
 }
 
 export function isStackFrame(text: string): boolean {
@@ -129,11 +130,6 @@ export function hasHsmName(text: string): boolean {
   return text.search(hsmName) >= 0;
 }
 
-/** The word “token” is not enough, because a secret one may follow it. */
-export function hasHsmOrPkcs11Name(text: string): boolean {
-  return hasHsmName(text) || pkcs11Name.test(text);
-}
-
 function hasTrouble(text: string): boolean {
   return anyWord.test(text) || (weakTrouble.test(text) && hasHsmName(text));
 }
@@ -148,7 +144,7 @@ export const textWithoutSource = memoizeByLine(({ message }) =>
 
 /** The form of an application's or a tool's line, if it is part of an error. */
 export const errorFormOf = memoizeByLine((line) =>
-  line.kind === 'other' && (clue.test(line.message) || clue.test(line.recordLevel ?? ''))
+  line.kind === 'other' && (clue.test(line.message) || isErrorLevel(line.recordLevel ?? ''))
     ? classifyText(textWithoutSource(line), line.recordLevel)
     : undefined,
 );
@@ -178,14 +174,8 @@ export function beginsError(line: ClientLine): boolean {
 }
 
 /** Like `beginsError`, for a line that is not decoded. */
-export function isErrorText(text: string, recordLevel?: string): boolean {
-  return isErrorStart(classifyText(text, recordLevel));
-}
-
-/** Whether a text is a line of a stack trace. */
-export function isTraceText(text: string): boolean {
-  const form = classifyText(text);
-  return form === 'exception' || form === 'frame' || form === 'traceback';
+export function isErrorText(text: string): boolean {
+  return isErrorStart(classifyText(text));
 }
 
 function isErrorStart(form: ErrorForm | undefined): boolean {

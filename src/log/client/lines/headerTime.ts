@@ -14,7 +14,7 @@ const monthName = String.raw`(?<month>\p{L}{3,5})\.?`;
  * What may precede the time: a level, a bracket, a weekday, a table's border, or the container's or log stream's name.
  */
 const prefix =
-  /(?:(?:\[[^\]:]{1,120}\]|(?:level=\w+|TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE|[DIWEF],):?|(?:[\w.-]{1,64} +)?\||[A-Z][a-z]{2}(?= \d{4}-)|\/\S{1,256} \S{1,256}(?= \d))\s+){0,3}(?:\[|"|(?:time|ts|timestamp)="?)?/y;
+  /(?:(?:\[[^\]:]{1,120}\]|(?:level=\w+|TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE|[DIWEF],):?|(?:[\w.-]{1,64} +)?\||[A-Z][a-z]{2}(?= \d{4}-)|(?:\/\S{1,256} |\d{4}\/\d\d\/\d\d\/)\S{1,256}(?= \d))\s+){0,3}(?:\[|"|(?:time|ts|timestamp)="?)?/y;
 
 const forms = [
   // Docker, Kubernetes, `aws logs tail`, Spring, logback, Python, Go, nginx

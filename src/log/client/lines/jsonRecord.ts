@@ -7,7 +7,7 @@ import { looksLikeClientLog } from './looksLikeClientLog';
 /** The names that members of each role have, in upper or lower case. `a.b` also matches a member `b` within `a`. */
 const memberPaths = {
   time: '@timestamp timestamp time ts @t asctime date datetime timeMillis epochSecond __REALTIME_TIMESTAMP',
-  level: 'level levelname severity log.level @l',
+  level: 'level levelname level_name lvl logLevel severity severityText log.level @l @level',
   /** Best first: the replicas of a pod have the same container name. */
   source:
     '@logStream logStream logStreamName container_id containerId docker_id dockerId pod pod_name podName container container_name containerName hostname _hostname',
@@ -15,15 +15,22 @@ const memberPaths = {
   line: 'log message @message',
   /** Marks a record of rsyslog, whose `msg` is a whole line. */
   raw: 'rawmsg',
-  logger: 'logger logger_name loggerName log.logger',
+  /** The part of the application that wrote the record. The letters “hsm” count anywhere in it. */
+  logger:
+    'logger logger_name loggerName log.logger name category sourceContext module @module component caller class function func',
+  /** The service, its host, and where a shipper found the record. Neither these nor their members say what failed. */
+  origin:
+    'service service.name service_name serviceName app application appName processName function_name function_arn host host.name ' +
+    'kubernetes resource agent tags source log.file log.file.path logGroup logGroupName logName _index ecs_cluster ecs_task_arn ecs_task_definition',
   /** A logger's message, whose facts are often in other members. */
-  message: 'msg event @m @mt renderedMessage',
+  message: 'msg event @m @mt renderedMessage messageTemplate',
   /** Where Splunk, Loki and others keep a line. In a record with a message, these may hold a request instead. */
   body: 'full_message short_message localizedMessage textPayload _raw body body.stringValue text line',
-  error: 'error err errorMessage error_message errorMsg error_msg exception reason',
+  /** The `message` inside one of these is that error. */
+  error:
+    'error err errorMessage error_message errorMsg error_msg error.message exception exception.message exc thrown reason',
   /** These count only if they name the HSM or a known error. */
-  trace:
-    'error.message exception.message stack stack_trace stacktrace error.stack_trace exception.stacktrace exc_info @x',
+  trace: 'stack stack_trace stacktrace error.stack_trace exception.stacktrace exc_info @x',
   /** Its members count as the record's own. */
   wrapper: '_source attributes fields result jsonPayload log_processed',
   /** Its arrays are a search engine's copies of the line. */
@@ -40,11 +47,7 @@ const roles = new Map(
   ),
 );
 export const timeNames = memberPaths.time.replaceAll(' ', '|');
-/** In this spelling, a name always holds a message. A `Message` is part of an error from AWS, and an `event` may be an id. */
-const messageNames = 'log|@?message|MESSAGE|msg';
-const messageName = new RegExp(`^(?:${messageNames})$`);
-/** Among other text, only JSON with one of these is taken for a record of a log. */
-export const recordNames = `${messageNames}|event|@mt?|_raw|timeUnixNano`;
+export const levelNames = memberPaths.level.replaceAll(' ', '|');
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */
@@ -118,15 +121,16 @@ export function parseJsonRecord(json: string): JsonRecord {
       if (role === 'copies' && child.kind === 'array') continue;
       const isLeaf = child.children.length === 0;
       const own = child.name ?? namedStart.exec(textOf(child))?.[1];
-      if (own === undefined && (child.kind === 'literal' || (isLeaf && children.length === 1)))
-        add(record, child, name, role, depth, true);
+      const isValue =
+        child.kind === 'literal' || role === 'origin' || (isLeaf && children.length === 1);
+      if (own === undefined && isValue) add(record, child, name, role, depth, true);
       else if (own === undefined || (!isLeaf && id.test(own))) record.nested.push(read(child));
       else {
         const value = child.name === undefined ? (child.children[1] ?? child) : child;
-        const isPath = role === 'body' || role === 'error';
-        const byPath = isPath ? roles.get(`${name}.${own}`.toLowerCase()) : undefined;
-        const isOwn = role === 'wrapper' || role === 'line' || byPath === 'body';
-        add(record, value, own, roles.get(own.toLowerCase()) ?? byPath, isOwn ? depth : depth + 1);
+        const inner = findRole(own.toLowerCase(), name, role);
+        const isOwn = role === 'wrapper' || role === 'line' || own === 'stringValue';
+        if (role === 'error' && /^message$/i.test(own)) add(record, value, name, role, depth);
+        else add(record, value, own, inner, isOwn ? depth : depth + 1);
         // Where text is missing, the next field has run into this one.
         if (value !== child && child.children.length > 3)
           record.nested.push(read({ ...child, children: child.children.slice(2) }));
@@ -135,6 +139,16 @@ export function parseJsonRecord(json: string): JsonRecord {
   }
 
   return read(parseJsonTree(json));
+}
+
+/** The role of a member, given the name and role of the object that has it. */
+function findRole(name: string, outer: string, outerRole?: MemberRole): MemberRole | undefined {
+  const role = roles.get(name);
+  if (outerRole === 'wrapper') return role;
+  const byPath = outerRole && roles.get(`${outer.toLowerCase()}.${name}`);
+  // Only the record's own `name` is that of its logger.
+  const byName = name === 'name' && outerRole !== 'line' ? undefined : role;
+  return byName ?? byPath ?? (outerRole === 'origin' ? outerRole : undefined);
 }
 
 /** Whether words outside quotes are a line of the client. After a stray quote, they may begin with a password. */
@@ -168,8 +182,10 @@ export function findRecordTime(record: JsonRecord): RecordMember | undefined {
   return findMember(record, 'time', timeStart);
 }
 
-export function findRecordLevel(record: JsonRecord): RecordMember | undefined {
-  return findMember(record, 'level', levelValue);
+/** Serilog's compact form, whose time is `@t`, leaves out the level Information. */
+export function findRecordLevel(record: JsonRecord): string | undefined {
+  const level = findMember(record, 'level', levelValue)?.value;
+  return level ?? (record.members.some(({ name }) => name === '@t') ? 'info' : undefined);
 }
 
 export function findRecordSource({ members }: JsonRecord): string | undefined {
@@ -183,20 +199,26 @@ export function isMessage({ role, isString, depth }: RecordMember): boolean {
   return isString && depth === 0 && (role === 'line' || role === 'message' || role === 'body');
 }
 
-export function hasMessageName({ name }: RecordMember): boolean {
-  return messageName.test(name);
-}
-
+/** Its own message, which may be empty, or else one that a wrapper of an unknown name holds. */
 export function findMainMessage({ members }: JsonRecord): RecordMember | undefined {
   const own = members.filter((one) => isMessage(one) && one.value !== '');
   return (
-    own.find((one) => one.role === 'line') ?? own.find((one) => one.role === 'message') ?? own[0]
+    own.find((one) => one.role === 'line') ??
+    own.find((one) => one.role === 'message') ??
+    own[0] ??
+    members.find(isMessage) ??
+    members.find(({ role, isString }) => isString && (role === 'line' || role === 'message'))
   );
+}
+
+/** Whether it only says where a record comes from, or has no known meaning. */
+export function isSideMember({ role }: RecordMember): boolean {
+  return role === undefined || role === 'source' || role === 'origin' || role === 'logger';
 }
 
 /** Whether it only holds other records. */
 export function isDocument({ members, nested }: JsonRecord): boolean {
-  if (members.some(({ role = 'source', depth }) => depth === 0 && role !== 'source')) return false;
+  if (members.some((one) => one.depth === 0 && !isSideMember(one))) return false;
   return nested.some((one) => (findMainMessage(one)?.role ?? 'body') !== 'body' || isDocument(one));
 }
 

@@ -74,6 +74,6 @@ export function hasClientMark(plain: string): boolean {
 }
 
 /** CloudTrail records the errors of CloudHSM and KMS too. */
-function isTrail(text: string): boolean {
+export function isTrail(text: string): boolean {
   return text.includes('eventVersion');
 }

@@ -4,11 +4,9 @@
  */
 import * as l10n from '@vscode/l10n';
 import { countLines } from '../../text/countLines';
-import { maskSecrets } from '../../text/secrets';
-import { isAnswerJson } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
-import { hasHsmName, isErrorText, mayReportError } from './errorForms';
-import { isIndentedLayout, isLogRecord, isSearchResult, type JsonLayout } from './fileHead';
+import { isErrorText, mayReportError } from './errorForms';
+import { isLogRecord, type JsonLayout } from './fileHead';
 import { stripHeaderTime } from './headerTime';
 import {
   findMainMessage,
@@ -18,7 +16,6 @@ import {
   isContainerRecord,
   isDocument,
   isMessage,
-  listMembers,
   lokiEntry,
   parseJsonRecord,
   quotedText,
@@ -26,19 +23,10 @@ import {
   type RecordMember,
 } from './jsonRecord';
 import { looksLikeClientLog, withoutDecoration } from './looksLikeClientLog';
-import { isClientText, isForwarded, isHsmError, isKnownError, isLineMember } from './recordMembers';
-import { keepFailure, markHsmError, takesLevel } from './recordFailures';
-import { chooseMessages, listNamedMembers } from './recordMessages';
+import { isClientText, isForwarded } from './recordMembers';
+import { chooseMessages, isAboutClient, type RecordMessage } from './recordMessages';
+import { isShipperRecord, markFailure, type PrintedRecord } from './recordVerdict';
 import { cellsOf, findRowMessage } from './tableRows';
-
-/** A line as the client or the application wrote it. */
-export interface PrintedRecord {
-  readonly text: string;
-  /** The level that its JSON record has beside it. */
-  level?: string | undefined;
-  /** Whether it is an error whose record names the HSM in another member. */
-  isAboutHsm?: boolean | undefined;
-}
 
 /** A line with its range in the text that was unwrapped, and the time and source that its wrappers give it. */
 export interface WrappedRecord extends PrintedRecord {
@@ -48,12 +36,10 @@ export interface WrappedRecord extends PrintedRecord {
   linesAbove?: number | undefined;
   time?: RecordMember | undefined;
   source?: string | undefined;
-  /** The text around it in which a search also looks. Not masked. */
+  /** The whole record that it is a part of, for searches and the explorer's details. Not masked. */
   searched?: string | undefined;
   /** Whether it is in the same JSON record as the one before, but in a later member than the first. */
   isSibling?: boolean;
-  /** The part of its record that it begins. A message and an error report one failure, but two messages do not. */
-  part?: 'message' | 'error' | undefined;
   /** Whether its record has a copy of some line, which is left out. */
   hasCopy?: boolean;
   /** For the first line of a record: how far before `start` a copy begins that is left out. */
@@ -69,6 +55,8 @@ const levelWord = /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=/;
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
 const ownLevel =
   /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s|Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
+/** Members of a container's runtime, of CloudWatch Logs and of the journal. */
+const shipperName = /"(?:log|ingestionTime|@ptr|__CURSOR)"/;
 const header =
   /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
 
@@ -81,9 +69,10 @@ export function unwrapRecords(
   layout: JsonLayout = 'lines',
 ): readonly WrappedRecord[] {
   const plain = withoutDecoration(line.endsWith('\r') ? line.slice(0, -1) : line);
-  const isMember = (layout === 'indented' || layout === 'compact') && memberStart.test(plain);
-  if (isMember || isIndentedRecord(plain, layout)) {
-    const records = unwrapJson(parseJsonRecord(plain), layout);
+  // What is cut from a document has no indentation, unlike a line of text beside it.
+  const isInDocument = (layout === 'indented' || layout === 'compact') && !plain.startsWith(' ');
+  if ((isInDocument && memberStart.test(plain)) || isIndentedRecord(plain, layout)) {
+    const records = unwrapJson(parseJsonRecord(plain));
     const lines = countLines(
       plain.includes('\n') ? plain : plain.replaceAll('\r', '\n'),
       records.map(({ start }) => start),
@@ -95,7 +84,7 @@ export function unwrapRecords(
   const lines = plain.includes('\n') ? plain : undefined;
   const message = isJsonLine(plain) ? undefined : (findRowMessage(plain) ?? lines);
   return message === undefined
-    ? unwrapLine(plain, layout === 'compact', layout)
+    ? unwrapLine(plain, isInDocument)
     : splitMessage(message, 0, plain.length);
 }
 
@@ -113,38 +102,32 @@ export function isJsonLine(line: string): boolean {
   return jsonStart.test(line);
 }
 
-/** @param isInDocument whether a record shows only its messages. On a line of its own, it may stay whole. */
-function unwrapLine(
-  line: string,
-  isInDocument: boolean,
-  layout: JsonLayout = 'lines',
-): readonly WrappedRecord[] {
+/** @param isInDocument whether JSON that is no record is left out. On a line of its own, it is text. */
+function unwrapLine(line: string, isInDocument: boolean): readonly WrappedRecord[] {
   if (!isJsonLine(line)) return unwrapAfterPrefix(line) ?? splitMergedRecords(line);
   const record = parseJsonRecord(line);
-  const isMember = /^\s*"/.test(line) && record.members[0]?.role === 'message';
-  const isList =
-    isDocument(record) ||
-    (record.nested.length > 0 && !findMainMessage(record) && isSearchResult(line));
-  // An answer of the CloudHSM CLI stays whole. It has no members but its code and its data.
-  const hasMore = isInDocument && record.members.filter(({ depth }) => depth === 0).length > 2;
-  const isAnswer = !isList && !hasMore && isAnswerJson(line);
-  if (!isAnswer && (isInDocument || isMember || isList || hasLines(record))) {
-    const isCompact =
-      layout === 'compact' || (isList ? hasLines(record) : listMembers(record).some(isLineMember));
-    const records = unwrapJson(record, isCompact ? 'compact' : 'lines');
-    // Beside an evident line, the rest of the JSON is not searched.
-    if (records.length > 1 && records.some(({ searched }) => searched === undefined))
-      return records.filter(({ start, end }) => end > start);
-    if (records.length > 0 || isInDocument || isList || record.members.some(isLineMember))
-      return records;
-  }
-  return addOrigin(splitMergedRecords(line), record);
+  const isText = isAnswer(line, record) || !(isInDocument || isRecord(record));
+  return isText ? addOrigin(splitMergedRecords(line), record) : unwrapJson(record);
 }
 
-function hasLines(record: JsonRecord): boolean {
-  const main = findMainMessage(record);
-  if (main?.isListed === true || record.members.some(isLineMember)) return true;
-  return isForwarded(main) || record.nested.some(hasLines);
+/** An answer of the CloudHSM CLI, or its `data`, stays whole. It has no members but its code and its data. */
+function isAnswer(json: string, record: JsonRecord): boolean {
+  if (!/^\s*(?:\{\s*"error_code": ?\d+,\s*)?"data":/.test(json) || isDocument(record)) return false;
+  return record.members.filter(({ depth }) => depth === 0).length <= 2;
+}
+
+/** Whether JSON has a message, a time, a level or a line of the client, or holds such records. */
+function isRecord(record: JsonRecord): boolean {
+  if (findMainMessage(record) !== undefined || findTimeOrLevel(record) !== undefined) return true;
+  return (
+    record.members.some((one) => !one.isListed && isClientText(one)) || record.nested.some(isRecord)
+  );
+}
+
+/** A single member, on a line of its own, is no record. */
+function findTimeOrLevel(record: JsonRecord): RecordMember | undefined {
+  if (!record.text.startsWith('{')) return undefined;
+  return findRecordTime(record) ?? record.members.find(({ role }) => role === 'level');
 }
 
 /** A message may have several lines, each of which may be JSON in turn, as FireLens forwards it. */
@@ -155,11 +138,12 @@ function splitMessage(
   isInDocument = false,
 ): readonly WrappedRecord[] {
   const lines: readonly string[] = text.match(/[^\r\n]+/g) ?? [];
-  const isRecord = lines[0] === '{' && lines.indexOf('}') === lines.length - 1 && isLogRecord(text);
+  const isIndented =
+    lines[0] === '{' && lines.indexOf('}') === lines.length - 1 && isLogRecord(text);
   const unwrap = (line: string) => unwrapLine(withoutDecoration(line), isInDocument);
   // Most messages have one line, and `flatMap` is slow.
-  const records = isRecord
-    ? unwrapJson(parseJsonRecord(text), 'mixed')
+  const records = isIndented
+    ? unwrapJson(parseJsonRecord(text))
     : lines.length === 1
       ? unwrap(lines[0] ?? '')
       : lines.flatMap(unwrap);
@@ -171,70 +155,27 @@ function splitMessage(
   return records;
 }
 
-/** The lines of a record and of those within it, in the order of the text. `isPart` means within a logged record. */
-function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): WrappedRecord[] {
-  const isIndented = isIndentedLayout(layout);
-  const lines = record.members.filter(isLineMember);
-  const isSkipped =
-    isPart &&
-    !isIndented &&
-    lines.length === 0 &&
-    !record.members.some((one) => isClientText(one) || isKnownError(one));
-  const level = findRecordLevel(record)?.value;
-  // An application may log a failed call as `info`, because it tries again.
-  const isRetry =
-    !mayReportError(level) && record.members.some((one) => isHsmError(one, isIndented));
-  const messages = isSkipped ? [] : chooseMessages(record, layout);
-  const members = messages.map(({ member, text, isNamed = false, isAboutHsm }, at) => {
-    const { start, value, role } = member;
-    // JSON in another member may be a request, with its cookies.
-    const isLine = role === 'line' && !member.isListed;
-    const mayBeRequest = !isLine && !isNamed && text.includes('{') && !isClientText(member);
-    const all = splitMessage(text, start, start + value.length, mayBeRequest);
-    const isStoredJson = role === 'body' && text.startsWith('{');
-    const isDoubtful = isStoredJson && mayBeRequest && member.isListed;
-    const records = isDoubtful ? keepFailure(all) : all;
-    if (isStoredJson && !isDoubtful && hasHsmName(text)) markHsmError(all, parseJsonRecord(text));
-    const [first] = records;
-    if (first === undefined) return records;
-    first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
-    first.isAboutHsm ??= isAboutHsm;
-    const isLevelled = level !== undefined && !isRetry && takesLevel(member, level, record, layout);
-    if (isLevelled && (at === 0 || first.part !== undefined) && !ownLevel.test(first.text))
-      first.level ??= level;
-    return records;
-  });
-  const copies = members.length > 1 ? findCopiedLines(members) : undefined;
-  let own =
-    copies === undefined
-      ? [...(members[0] ?? [])]
-      : members.flat().filter((one) => !copies.has(one));
-  const [head] = members[0] ?? [];
-  // A first line that is dropped as a copy leaves its place and its judgement to the one that stays.
-  if (own[0] !== undefined && head !== undefined) {
-    own[0].copyDistance = own[0].start - head.start;
-    own[0].isAboutHsm ??= head.isAboutHsm;
-  }
-  const hasOwn = isPart || own.length > 0;
+/** The lines of a record and of those within it, in the order of the text. */
+function unwrapJson(record: JsonRecord): WrappedRecord[] {
+  const main = findMainMessage(record);
+  const level = findRecordLevel(record);
+  const isShipped = isShipperRecord(record);
+  const isStored = isShipped && (shipperName.test(record.text) || isForwarded(main));
+  let own = splitMessages(chooseMessages(record), main, level);
+  const isLogged = own.length > 0 || level !== undefined;
+  const isPart = (one: JsonRecord) =>
+    own.length > 0 && !(findMainMessage(one) && findRecordTime(one));
   const nested = record.nested
-    .map((one) => unwrapJson(one, layout, hasOwn))
+    .map((one) => (isPart(one) ? (isStored ? [] : unwrapPart(one)) : unwrapJson(one)))
     .filter((some) => some.length > 0);
   // The first of a list of errors belongs to the message.
-  if (nested.length > 0 && (hasOwn || level !== undefined))
-    own = own.concat(nested.shift() ?? []).sort(byStart);
-  if (!hasOwn && own[0] !== undefined) own[0].level ??= level;
-  if (layout === 'mixed' && !isPart) markHsmError(own, record);
-  if (!hasOwn && own.length + nested.length + lines.length === 0)
-    own = createPlaceholder(record, messages[0]?.member, layout);
-  const named = isIndented ? listNamedMembers(messages) : '';
-  const isEvident = ({ role, value }: RecordMember) => role === 'line' || looksLikeClientLog(value);
-  const isSearchedWhole = layout === 'mixed' || (!isIndented && !lines.some(isEvident));
+  if (own.length === 0 && nested[0]?.[0] !== undefined) nested[0][0].level ??= level;
+  if (isLogged && nested.length > 0) own = own.concat(nested.shift() ?? []).sort(byStart);
+  if (own.length + nested.length === 0 && !isShipped) own = createPlaceholder(record, level);
+  markFailure(record, own);
   for (const one of addOrigin(own, record)) {
     one.isSibling ||= one.start !== own[0]?.start;
-    one.hasCopy ||= (copies?.size ?? 0) > 0;
-    if (isSearchedWhole) one.searched = record.text;
-    else if (named !== '')
-      one.searched = one.searched === undefined ? named : `${one.searched}\n${named}`;
+    if (!isStored) one.searched = record.text;
   }
   if (nested.length === 0) return own;
   const time = findRecordTime(record);
@@ -242,24 +183,54 @@ function unwrapJson(record: JsonRecord, layout: JsonLayout, isPart = false): Wra
   for (const one of nested.flat()) {
     one.time ??= time;
     one.source ??= source;
+    if (isLogged) one.searched ??= record.text;
     own.push(one);
   }
   return own.sort(byStart);
 }
 
-/** A record of a document that shows nothing still needs a row, for a search to find it. */
-function createPlaceholder(
-  record: JsonRecord,
-  message: RecordMember | undefined,
-  layout: JsonLayout,
+/** Of an element of a list in a logger's record, such as an exception or a frame, only the client's lines are shown. */
+function unwrapPart(part: JsonRecord): WrappedRecord[] {
+  const shown = chooseMessages(part).filter(({ member }) => isAboutClient(member));
+  return [...splitMessages(shown), ...part.nested.flatMap(unwrapPart)];
+}
+
+/** The lines of the members that are shown, without copies. */
+function splitMessages(
+  messages: readonly RecordMessage[],
+  main?: RecordMember,
+  level?: string,
 ): WrappedRecord[] {
-  if (layout === 'indented' && message?.role !== 'message') return [];
-  const main = message ?? findMainMessage(record);
-  if (layout === 'compact' && main?.role === 'body') return [];
-  const isNeeded = message ? layout !== 'lines' : record.text.endsWith('}');
-  const start = (main ?? findRecordTime(record) ?? findRecordLevel(record))?.start;
-  if (!isNeeded || start === undefined) return [];
-  return [{ text: l10n.t('(message not shown)'), start, end: start }];
+  const lead = messages.find(({ member }) => member === main) ?? messages[0];
+  const members = messages.map(({ member, text }) => {
+    const { start, value, role } = member;
+    // JSON in another member may be a request, with its cookies.
+    const mayBeRequest = member !== main && text.startsWith('{');
+    const records = splitMessage(text, start, start + value.length, mayBeRequest);
+    const [first] = records;
+    if (first === undefined) return records;
+    first.part ??= isMessage(member) ? 'message' : role === 'error' ? role : undefined;
+    const isMain = member === lead?.member || isMessage(member);
+    const isLevelled = isMain || (!mayReportError(level) && role !== 'trace');
+    if (isLevelled && !ownLevel.test(first.text)) first.level ??= level;
+    return records;
+  });
+  const [first = [], second] = members;
+  if (second === undefined) return [...first];
+  const copies = findCopiedLines(members);
+  const own = members.flat().filter((one) => !copies.has(one));
+  for (const one of own) one.hasCopy ||= copies.size > 0;
+  // A first line that is dropped as a copy leaves its place to the one that stays.
+  if (own[0] && first[0]) own[0].copyDistance = own[0].start - first[0].start;
+  return own;
+}
+
+/** A record that shows nothing still needs a row, for a search to find it. */
+function createPlaceholder(record: JsonRecord, level: string | undefined): WrappedRecord[] {
+  const main = findMainMessage(record);
+  const start = (main ?? findTimeOrLevel(record))?.start;
+  const text = main === undefined ? l10n.t('(message not shown)') : l10n.t('(empty message)');
+  return start === undefined ? [] : [{ text, level, start, end: start }];
 }
 
 const byStart = (one: WrappedRecord, other: WrappedRecord): number => one.start - other.start;
@@ -284,40 +255,21 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   if (at < 0) return undefined;
   const prefix = line.slice(0, at);
   const cell = /(?:^|,)"$/.test(prefix) ? cellsOf(line.slice(at - 1))[0] : undefined;
-  if (!/\}\]?\s*$/.test((cell ?? line).slice(-8)) || levelWord.test(prefix)) return undefined;
+  if (levelWord.test(prefix) || (cell !== undefined && !/\}\]?\s*$/.test(cell.slice(-8))))
+    return undefined;
   // Padding keeps the columns.
   const json = ' '.repeat(at) + (cell ?? line.slice(at));
   const record = parseJsonRecord(json);
-  const hasLoggerMember = record.members.some(
-    ({ role, depth, value }) =>
-      depth === 0 &&
-      (role === 'level' || role === 'error' || (role === undefined && hasHsmName(value))),
-  );
   const isContainer = cell === undefined && isContainerRecord(record);
-  const members = listMembers(record);
-  const isSingle = members.filter(({ role }) => role === 'line').length < 2;
-  const isUnknown =
-    hasLoggerMember &&
-    isSingle &&
-    !isContainer &&
-    !members.some(isClientText) &&
-    !isForwarded(findMainMessage(record));
   const hasOtherText = !isContainer && record.members.some(({ name }) => name === '');
-  const isWhole = isUnknown || hasOtherText || isAnswerJson(json) || !hasLines(record);
+  const isWhole = hasOtherText || isAnswer(json, record) || !isRecord(record);
   if ((isWhole && cell === undefined) || looksLikeClientLog(prefix) || isErrorText(prefix))
     return undefined;
-  const records = isWhole
-    ? addOrigin(splitMergedRecords(json.trim()), record)
-    : unwrapJson(record, members.some(isLineMember) ? 'compact' : 'lines');
+  const records = isWhole ? addOrigin(splitMergedRecords(json.trim()), record) : unwrapJson(record);
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
+  const isLogged = findRecordTime(record) !== undefined && findRecordLevel(record) !== undefined;
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
-  if (records.length === 0 || (isSentence && !isShipped)) return undefined;
-  // A tab ends a mask, unless it stays escaped.
-  const hasTab = records.some(
-    ({ text }) => text.includes('\t') && maskSecrets(text).includes('*\t'),
-  );
-  if (hasTab && !isShipped) return undefined;
-  if (!isShipped) markHsmError(records, record);
+  if (records.length === 0 || (isSentence && !isShipped && !isLogged)) return undefined;
   for (const one of records) {
     if (cell !== undefined) Object.assign(one, { start: 0, end: line.length });
     if (!isContainer) one.searched = line;

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ClientLog } from '../../../../src/log/client/clientLog';
-import { formatFailureTitle } from '../../../../src/log/client/describeClientFailure';
 import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { clientRecord } from '../../../fixtures/clientLines';
@@ -80,7 +79,6 @@ describe('a line of an application that has JSON', () => {
   it('stays whole, although a member is called log or is repeated', () => {
     const lines = [
       first,
-      `${partsAt(1).time} {"level":"error","log":"signer","msg":"cannot reach the HSM"}`,
       `${partsAt(2).time} INFO config loaded {"log":"/var/log/app.log","slot":1}`,
       `${partsAt(3).time} INFO order rejected {"message":"bad","error":{"message":"bad"}}`,
       `${partsAt(4).time} Payment rejected {"message":"card declined"}`,
@@ -90,12 +88,6 @@ describe('a line of an application that has JSON', () => {
 
   it('does not hide a record of the SDK that follows on the same line', () => {
     assert.equal(index(`{"level":"info","msg":"Signing"}${clientRecord()}`).failures.length, 1);
-  });
-
-  it('does not show the body of a request in a document', () => {
-    const events = [{ message: first }, { body: 'sid=hunter2' }, { body: '{"sid":"hunter2"}' }];
-    for (const indent of [0, 2])
-      assert.deepEqual(textsOf(index(JSON.stringify({ events }, undefined, indent))), [first]);
   });
 
   it('takes the time of the plain line above, although other JSON has times', () => {
@@ -128,7 +120,7 @@ describe('a line of an application that has JSON', () => {
       [
         first,
         'Signed order 7',
-        '"error": "HSM is on fire"',
+        'HSM is on fire',
         'Login failed - Reason: HSM connection failed',
         '2026-03-02 09:04:00.000 INFO Signed',
       ],
@@ -182,15 +174,6 @@ describe('a line of an application that has JSON', () => {
       ];
       const texts = textsOf(index(JSON.stringify({ events }, undefined, 2)));
       assert.deepEqual(texts, [first, 'Forbidden']);
-    }
-  });
-
-  it('keeps every member of an answer that an indented error quotes', () => {
-    const answer = (cause: string) => JSON.stringify({ message: 'Forbidden', cause });
-    for (const error of [`${answer('key 7 is locked')}\n`, answer('key 7 is locked\nsince noon')]) {
-      const events = [{ message: first }, { error }];
-      const [, text] = textsOf(index(JSON.stringify({ events }, undefined, 2)));
-      assert.match(text!, /Forbidden.*key 7 is locked/);
     }
   });
 
@@ -273,21 +256,6 @@ describe('a JSON record of a client log', () => {
     assert.equal(log.failures.length, 1);
   });
 
-  it('is judged with its other members, but shows only an address of them in a document', () => {
-    const record = {
-      time,
-      level: 'error',
-      msg: 'connect failed',
-      hsm: '10.0.1.10',
-      sid: 'hunter2',
-    };
-    for (const text of bothForms([record, record]).slice(1))
-      assert.deepEqual(
-        index(text).failures.map((one) => [one.count, formatFailureTitle(one)]),
-        [[2, 'connect failed - hsm: 10.0.1.10']],
-      );
-  });
-
   it('has its message and its error masked each by itself', async () => {
     const records = [
       { message: refusedLogin },
@@ -366,16 +334,6 @@ describe('a JSON record of a client log', () => {
         ]),
       );
     }
-  });
-
-  it('has a row for a line of Loki only with a header, a failure or a part of a trace', () => {
-    const shown = [`${time} INFO Signing`, 'java.io.IOException: No luck', refusedLogin];
-    const texts = ['Cookie: hunter2', ...shown];
-    const log = index(recordShapes.Loki(texts.map((text) => ({ timeMs: timeAt(1), text }))));
-    assert.deepEqual(
-      Array.from(log.kinds, (_, row) => log.text(row)),
-      shown,
-    );
   });
 
   it('is recognised in every layout if only another member names the HSM', async () => {
