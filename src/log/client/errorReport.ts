@@ -6,7 +6,7 @@ import { asHsmFailure, isBareAnswer, lineRoleOf, errorIdOf, type LineRole } from
 import { answerText, hasErrorCode } from './lines/cliAnswers';
 import type { ClientLine } from './lines/clientLine';
 import { explanationOf } from './lines/describeClientLine';
-import { errorFormOf, lineShape, type LineShape } from './lines/errorForms';
+import { errorFormOf, isLambdaError, lineShape, type LineShape } from './lines/errorForms';
 
 /** A line and its zero-based number. */
 export interface NumberedLine {
@@ -259,8 +259,9 @@ export class ErrorReport {
     if (part !== 'output' && lead === this.outputLead && this.hasOwnCause(seen)) return false;
     // If `grep` has removed the exceptions, each repetition of a cause is a separate failure.
     if (role.isCause) return !(first.role.isCause && this.has(seen));
+    if (part === 'exception' || (part === 'traceback' && isLambdaError(first.line.message)))
+      return false;
     if (part === 'traceback') return hasFailureRole(seen) || errorFormOf(line) === 'exception';
-    if (part === 'exception') return false;
     const isBelowMessage = isThrown(seen) || (role.isException && part === 'message');
     if (isBelowMessage && (isSame || (isNext && !this.hasOwnCause(seen)))) return true;
     return part !== 'message' && this.continuesOutput(seen);

@@ -16,6 +16,7 @@ import {
   textWithoutSource,
 } from './lines/errorForms';
 import { stripHeaderTime } from './lines/headerTime';
+import { callOfMethod } from './reference/pkcs11Advice';
 
 /** What a line reports, and the key under which that is counted. */
 export interface LineRole {
@@ -91,9 +92,12 @@ export function guessesCause(line: ClientLine): boolean {
   return explanationOf(line)?.fact.guessesAt !== undefined;
 }
 
-/** The PKCS #11 function in a Java stack frame. The exception above it has only the code. */
-export function callInFrame({ message }: ClientLine): string | undefined {
-  return /\bPKCS11\.(C_\w+)\(/.exec(message)?.[1];
+const callFrame = /\bPKCS11\.(C_\w+)\(|PyKCS11[\\/]__init__\.py""?, line \d+, in (\w+)/;
+
+/** The PKCS #11 function in a stack frame of Java or Python. The exception has only the code. */
+export function callInFrame({ message }: Pick<ClientLine, 'message'>): string | undefined {
+  const [, call, method] = callFrame.exec(message) ?? [];
+  return call ?? callOfMethod(method);
 }
 
 const pythonCause = 'above exception';

@@ -1,7 +1,7 @@
 import { nextMaskContext, announcesSecret } from '../../text/secrets';
-import { callOfMethod } from '../reference/pkcs11Advice';
+import { callInFrame } from '../lineRoles';
 import { hasErrorCode, isFailedAnswer } from './cliAnswers';
-import { isTypedCommand } from './errorForms';
+import { isLambdaError, isTypedCommand } from './errorForms';
 
 /** What the lines above a record add to its meaning. */
 export interface PrecedingContext {
@@ -23,7 +23,6 @@ const inconsistent = 'inconsistent';
 const kmsLogin = /(?:--username|-s|\bCU|--pin|PIN)[ =]["']?kmsuser\b/;
 /** The answer follows a prompt for the password and a blank line or two. */
 const maxAnswerLines = 5;
-const pythonFrame = /PyKCS11[\\/]__init__\.py""?, line \d+, in (\w+)/;
 
 /** A record that sets or needs a context has one of these, or a clue to a secret. */
 export const contextClues = ['error_code', 'PyKCS11', 'kmsuser', inconsistent, ...listedMembers];
@@ -69,12 +68,12 @@ export class ContextTracker {
     return isAwaiting || listed !== undefined ? { above, isFailed, listed } : undefined;
   }
 
-  /** Python names the call above its error. */
+  /** Python names the call above its error, and Lambda after it. */
   private callOf(text: string): string | undefined {
-    const { call } = this;
-    const method = pythonFrame.exec(text)?.[1];
+    const inFrame = text.includes('PyKCS11') ? callInFrame({ message: text }) : undefined;
+    const call = inFrame ?? (isLambdaError(text) ? undefined : this.call);
     const isError = text.includes('PyKCS11Error: ');
-    if (isError || method !== undefined) this.call = callOfMethod(method);
+    this.call = isError ? undefined : call;
     return isError ? call : undefined;
   }
 }

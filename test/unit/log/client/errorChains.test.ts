@@ -564,3 +564,46 @@ describe('the output of a tool that names PKCS #11 only above its last error', (
     assert.equal(looksLikeClientLog([...lines, 'Done'].join('\n')), false);
   });
 });
+
+describe('a line of text', () => {
+  it('stays a failure although a mask takes the name of the HSM', () => {
+    const line =
+      '2026-03-12T03:12:09.000Z ERROR 1 --- [main] a.CredentialService : CloudHSM login failed';
+    assert.match(onlyFailure(line), /CredentialService : \*{4}/);
+  });
+
+  it('is no failure at the low levels of Serilog’s file format', () => {
+    const line = (level: string) => `2026-03-12 03:12:09.055 +00:00 [${level}] HSM key not found`;
+    const counts = ['VRB', 'DBG', 'INF', 'WRN', 'ERR', 'FTL'].map(
+      (one) => failures(line(one)).length,
+    );
+    assert.deepEqual(counts, [0, 0, 0, 1, 1, 1]);
+  });
+});
+
+describe('an error of Python in Lambda, which comes before its traceback', () => {
+  const methods = ['login', 'sign', 'login'];
+  const linesOf = (method: string): readonly string[] => [
+    '[ERROR] PyKCS11Error: CKR_ARGUMENTS_BAD (0x00000007)',
+    'Traceback (most recent call last):',
+    '\u00a0\u00a0File "/var/task/app.py", line 14, in handler',
+    `\u00a0\u00a0File "/var/task/PyKCS11/__init__.py", line 982, in ${method}`,
+    '\u00a0\u00a0\u00a0\u00a0raise PyKCS11Error(rv)',
+  ];
+  for (const [how, save] of Object.entries({
+    'in JSON': (lines) => JSON.stringify({ message: lines.join('\r') }),
+    'on one line': (lines) => lines.join('\r'),
+    'on several lines': (lines) => lines.join('\n'),
+  } satisfies Record<string, (lines: readonly string[]) => string>)) {
+    it(`has its own call, and not that of the error before it, ${how}`, () => {
+      const log = atOnce(indexClientLog(methods.map((one) => save(linesOf(one))).join('\n')));
+      assert.deepEqual(
+        log.failures.map(({ first, count }) => [first.line.function, count]),
+        [
+          ['C_Login', 2],
+          ['C_Sign', 1],
+        ],
+      );
+    });
+  }
+});
