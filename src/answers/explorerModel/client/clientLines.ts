@@ -134,10 +134,17 @@ export function buildClientDetails(
       text ? { label, value: [{ text: printable(text, 1000) }] } : [],
     ),
     rawTitle: l10n.t('Raw text, passwords hidden'),
-    raw: printableLines(rows.map((one) => log.text(one)).join('\n'))
+    raw: printableLines(formatRawText(log, rows))
       .split('\n')
       .map((text) => [{ text, look: 'plain', field: description && 0 }]),
   };
+}
+
+/** The lines of an error, and then the JSON records that they are from. Those alone would hide a stack trace in escapes. */
+function formatRawText(log: ClientLog, rows: readonly number[]): string {
+  const records = new Set(rows.flatMap((row) => log.recordText(row) ?? []));
+  if (rows.length === 1 && records.size === 1) return [...records].join();
+  return [rows.map((row) => log.text(row)).join('\n'), ...records].join('\n\n');
 }
 
 function describeLinks(

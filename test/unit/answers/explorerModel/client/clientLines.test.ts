@@ -6,6 +6,8 @@ import { indexClientLog } from '../../../../../src/log/client/indexing/clientInd
 import type { ExplorerModel } from '../../../../../src/answers/explorerModel/explorerModel';
 import { seededRandom } from '../../../../../generators/sample/random';
 import { connectedLine, connectingLine, clientRecord } from '../../../../fixtures/clientLines';
+import { recordWrappings } from '../../../../fixtures/recordWrappings';
+import { refusedLogin } from '../../../../fixtures/shippedLogs';
 import { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import {
   textOf,
@@ -478,4 +480,33 @@ describe('client lines in the explorer', () => {
     assert.match(shown, /admin \*{4}/);
     assert.doesNotMatch(shown, /hunter22/);
   });
+});
+
+describe('the details of a row from a JSON record', () => {
+  const cluster = smallCluster();
+  const timeMs = Date.parse(timeOf(cluster));
+  const members = { time: timeMs, reqId: 'r-81', password: 'hunter2' };
+
+  for (const [what, record, line] of [
+    ['a message', { ...members, level: 30, msg: 'order accepted' }, /order accepted/],
+    [
+      'a stack trace',
+      { ...members, level: 50, msg: 'No luck', stack: `${refusedLogin}\n\tat a.B.c(B.java:1)` },
+      /^\tat a\.B\.c/m,
+    ],
+  ] as const) {
+    it(`show the whole masked record of ${what} in every wrapping, unlike the row`, () => {
+      for (const [name, wrap] of Object.entries(recordWrappings)) {
+        const model = buildExplorer(cluster, [wrap([{ timeMs, record }])]);
+        atOnce(model.search('what:client r-81'));
+        const raw = model
+          .details(1)!
+          .raw.map((parts) => parts.map(({ text }) => text).join(''))
+          .join('\n');
+        assert.match(raw, line, name);
+        assert.match(raw, /"reqId": ?"r-81",\s*"password": ?\W?\*{4}/, name);
+        assert.doesNotMatch(JSON.stringify(linesOf(model)), /r-81|hunter2/, name);
+      }
+    });
+  }
 });
