@@ -9,7 +9,10 @@ import {
 import { beginsSpreadsheetTable } from '../../log/export/spreadsheetHeader';
 import { getReadingMemory } from '../../log/client/indexing/lineMatcher';
 import type { ClientLog } from '../../log/client/clientLog';
-import { looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
+import { ClientFailures } from '../../log/client/clientFailures';
+import { hasTimedRecords } from '../../log/client/lines/fileHead';
+import { isTrail, looksLikeClientLog } from '../../log/client/lines/looksLikeClientLog';
+import { hasCells } from '../../log/client/lines/tableRows';
 import { decodeLineBytes } from '../../log/client/indexing/rowTexts';
 import { HumanError } from '../humanError';
 import { streamClientLog } from './clientPieces';
@@ -92,6 +95,9 @@ export async function isClientLog(
   if (io === undefined || hasAuditEvents(text) || beginsSpreadsheetTable(text)) return false;
   // Lambda and Kinesis pack their events.
   if (text.includes('H4sI') && hasEventClue(text)) return false;
+  const isJsonOrCsv = /^[\s[]*\{/.test(text) || hasCells(text);
+  const hasRecords = hasTimedRecords(text) || (isJsonOrCsv && /\d\d:\d\d:\d\d|\d{13}/.test(text));
+  let hasName = false;
   const again = await io.open(path);
   try {
     for await (const chunk of again.text()) {
@@ -99,11 +105,27 @@ export async function isClientLog(
       text = text.slice(-256) + decodeLineBytes(chunk);
       if (hasAuditEvents(text)) return false;
       if (looksLikeClientLog(text)) return true;
+      hasName ||= hasRecords && /hsm|pkcs/i.test(text) && !isTrail(text);
     }
+    return hasName && (await hasFailure(await io.open(path)));
   } catch {
     // Reading the file for its events reports the same error.
+    return false;
   } finally {
     await again.close();
   }
-  return false;
+}
+
+/** The last resort, for records only: the reader sees through every wrapping, but would find failures in prose too. */
+async function hasFailure(opened: OpenedLog): Promise<boolean> {
+  const failures = new ClientFailures();
+  try {
+    for await (const piece of streamClientLog(opened).pieces([])) {
+      failures.addPiece(piece);
+      if (!failures.isEmpty) break;
+    }
+    return failures.all.length > 0;
+  } finally {
+    await opened.close();
+  }
 }

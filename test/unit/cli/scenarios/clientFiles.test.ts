@@ -14,6 +14,7 @@ import { readClientLog } from '../../../../src/sources/files/clientFile';
 import { openClientFile, streamClientLog } from '../../../../src/sources/files/clientPieces';
 import { openLog } from '../../../../src/sources/files/openLog';
 import { clientLogLines, clientRecord, containerLines } from '../../../fixtures/clientLines';
+import { recordWrappings } from '../../../fixtures/recordWrappings';
 import { seededRandom } from '../../../../generators/sample/random';
 import { runCommand } from '../fakeIo';
 
@@ -238,5 +239,25 @@ describe('a client log on the disk', () => {
         merged.filter((line) => line.includes(`"file":"${name}"`)),
         await decodeLines(name),
       );
+  });
+});
+
+describe('a file whose only failure is spread over the members of a record', () => {
+  const timeMs = Date.UTC(2026, 2, 2, 9);
+  const record = { level: 'error', ts: timeMs / 1000, msg: 'No route', logger: 'hsm' };
+
+  it('is a client log in every wrapping, which audit and check refuse @slow', async () => {
+    for (const [name, wrap] of Object.entries(recordWrappings)) {
+      const files = { a: wrap([{ timeMs, record }]) };
+      assert.match((await runCommand(['summary', 'a'], files)).stdout, /No route/, name);
+      for (const command of ['audit', 'check'])
+        assert.equal((await runCommand([command, 'a'], files)).code, 1, name);
+    }
+  });
+
+  it('is no client log without that failure, and neither is prose about one', async () => {
+    const prose = 'Once signing has failed on the HSM we restart it.\nThat takes a minute.\n';
+    for (const a of [JSON.stringify({ ...record, level: 'info' }), prose])
+      assert.match((await runCommand(['summary', 'a'], { a })).stderr, /no audit events/);
   });
 });
