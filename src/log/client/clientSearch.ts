@@ -103,7 +103,11 @@ function buildKindTest(
         hasWildcard(word) || hasApostrophe(word.text)
           ? (row: number) => contains(log.searchedText(row))
           : buildTextTest(log, word.text.toLowerCase(), (text) => text.toLowerCase());
-      return (sample) => contains(explanationOf(sample)?.fact.name ?? '') || inText;
+      const wantsFailures = word.text.toLowerCase() === 'failed';
+      return (sample) =>
+        (wantsFailures && clientOutcome(sample) === 'failure') ||
+        contains(explanationOf(sample)?.fact.name ?? '') ||
+        inText;
     }
     case 'text': {
       const inText = buildQuoteTest(log, wanted);
