@@ -43,10 +43,11 @@ export function describeClientRow(
   const { explained, explanation } = chooseExplanation(line, cause);
   const mainCode = explanation?.kind === 'code' ? explanation.code : undefined;
   const causeRow = findMessage(log, lead, (cause ?? line).message);
+  const causeLine = causeRow === undefined ? undefined : lineOf?.(causeRow);
+  // The rows of a stack trace in JSON share one line of the document.
+  const isHere = causeRow === row || (causeLine !== undefined && causeLine === lineOf?.(row));
   const origin =
-    causeRow === row || (lead === row && cause === undefined)
-      ? []
-      : causePhrase(cause ?? line, causeRow === undefined ? undefined : lineOf?.(causeRow));
+    isHere || (lead === row && cause === undefined) ? [] : causePhrase(cause ?? line, causeLine);
   const codes = [...new Set([...explained.codes, ...line.codes])]
     .filter((code) => code !== mainCode)
     .map((code) =>

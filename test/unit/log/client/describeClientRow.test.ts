@@ -28,6 +28,21 @@ describe('the hover of a client line', () => {
     assert.doesNotMatch(hoverOf([cause, result], 0), /The cause is on|Key 7/);
   });
 
+  it('links to the cause of a stack trace only from another line of the document', () => {
+    const trace = [
+      'com.amazonaws.cloudhsm.jce.jni.exception.InternalException: The HSM could not queue the request for processing.',
+      '\tat com.amazonaws.cloudhsm.jce.provider.Signer.sign(Signer.java:40)',
+    ];
+    const record = JSON.stringify({ level: 'error', stack_trace: trace.join('\n') });
+    const hoverOfFrame = (text: string): string => {
+      const log = atOnce(indexClientLog(`started\n${text}`));
+      return hoverText(describeClientRow(log, log.length - 1, (row) => log.lineNumber(row) - 1)!);
+    };
+    assert.match(hoverOfFrame(trace.join('\n')), /too busy.*\nThe cause is on \[line 2\]/);
+    assert.match(hoverOfFrame(record), /too busy/);
+    assert.doesNotMatch(hoverOfFrame(record), /The cause is on/);
+  });
+
   it('says once that a message is unknown, where it comes from and what to do', () => {
     assert.match(
       hoverOf([`${header} [cloudhsm_provider] Odd “thing” {0}`], 0),
