@@ -482,6 +482,10 @@ export class ExplorerModel {
     return !table.excludes(id) && (table.lineOf(id) ?? Infinity) >= table.length;
   }
 
+  findFailure(from: number, direction: 'next' | 'previous') {
+    return this.ensureLine(Infinity).findFailure(from, direction);
+  }
+
   /** All shown events, and the index of the given line's event among them. */
   events(line: number | undefined): ReturnType<ExplorerTable['events']> {
     return this.ensureLine(Infinity).events(line);

@@ -284,6 +284,11 @@ export class ExplorerTab implements vscode.Disposable {
     return this.table.events();
   }
 
+  /** The nearest failure below or above the selected row. */
+  findFailure(direction: 'next' | 'previous') {
+    return this.table.findFailure(direction);
+  }
+
   /** Whether the user can see a selected row. */
   get hasSelection(): boolean {
     return this.views.current === 'events' && this.table.hasSelection;

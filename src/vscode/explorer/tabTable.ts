@@ -80,6 +80,10 @@ export class TabTable {
     return this.tab.model.events(this.selectedLine());
   }
 
+  findFailure(direction: 'next' | 'previous') {
+    return this.tab.model.findFailure(this.selectedLine() ?? -1, direction);
+  }
+
   get selectedClientRow(): ClientRow | undefined {
     return this.tab.model.clientRow(this.selectedLine() ?? -1);
   }

@@ -176,7 +176,7 @@ describe('what a screen reader is told', () => {
     for (const hasText of [
       /Failure 1 of 2: User login, bob, .*password was wrong/,
       /Failure 2 of 2: .*carol/,
-      /No later failure/,
+      /No failure below/,
     ]) {
       await window().runCommand('CloudHSM: Go to Next Failure');
       await window().page.locator('.monaco-alert', { hasText }).waitFor({ state: 'attached' });

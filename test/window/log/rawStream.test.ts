@@ -97,7 +97,7 @@ describe('the tab of a raw stream', () => {
     await openStream();
     await window().goToLine(40);
     await window().runCommand('CloudHSM: Go to Previous Failure');
-    await window().notification('No earlier failure among the fetched events');
+    await window().notification('No failure above among the fetched events');
     await takePicture(window(), 'stream-offer');
     await window().page.getByRole('button', { name: 'Fetch Older Events' }).click();
     assert.equal((await status(' of 12').innerText()).trim(), 'Failure 2 of 12');

@@ -5,7 +5,7 @@ import type { ClientRow } from '../client/clientTimeline';
 import { buildEventDetails } from './eventDetails';
 import { findEventById } from '../columns/eventIds';
 import type { ExplorerFacts } from '../explorerFacts';
-import { findFailureMarks } from './failureMarks';
+import { findFailureMarks, listFailures } from './failureMarks';
 import { buildKeyNotes } from '../overview/lanes';
 import { buildFoldLine, buildInnerLine, type TableContext, formatRepetition } from './eventLines';
 import { type SideFold, MergedFolds, byLastEvent, type TimedFolds } from './mergedFolds';
@@ -227,6 +227,26 @@ export class ExplorerTable {
     const lead = this.facts.clients.rows.leads[position] ?? 0;
     const inner = isFold ? undefined : this.openClientFolds.get(fold)?.indexOf(lead);
     return this.index.lineOf(this.merged.positionOf({ side: 'client', fold }), inner);
+  }
+
+  /**
+   * The nearest line with a failure, below or above a line.
+   * @returns also which of all the failures it shows, counted from 1 at the top
+   */
+  findFailure(from: number, direction: 'next' | 'previous') {
+    const failures = listFailures(this.facts, this.selection, this.merged);
+    if (this.order === 'newest') failures.reverse();
+    const lineOf = (at: number): number => {
+      const failure = failures[at];
+      return failure === undefined ? -1 : this.index.lineOf(failure.position, failure.inner);
+    };
+    const count = failures.length;
+    const at =
+      direction === 'next'
+        ? partitionPoint(count, (one) => lineOf(one) <= from)
+        : partitionPoint(count, (one) => lineOf(one) < from) - 1;
+    const [line] = this.lines(lineOf(at), 1);
+    return line?.kind === 'event' ? { line, number: at + 1, count } : undefined;
   }
 
   /** All shown events from top to bottom, and the index of the given line's event, or -1. */

@@ -2,7 +2,7 @@ import { lastNotAbove } from '../../../log/collections/binarySearch';
 import { OutcomeCode } from '../../../log/event/outcome';
 import { countClientRows } from '../client/clientSelection';
 import type { ExplorerFacts } from '../explorerFacts';
-import type { SideFold } from './mergedFolds';
+import type { MergedFolds, SideFold } from './mergedFolds';
 import type { SearchSelection } from '../selection';
 
 /** The scroll bar is divided into this many parts. */
@@ -55,4 +55,32 @@ export function findFailureMarks(
     if (found.some(isFailed) || (isLong && failsBetween(found))) marks.push(first / lines);
   }
   return marks;
+}
+
+/**
+ * The failures that a search finds, oldest fold first. A client's error of several rows is one.
+ * @returns for each, the position of its fold in `merged`, and its index in that fold
+ */
+export function listFailures(
+  { events, clients: { rows } }: ExplorerFacts,
+  { folds, clientFolds }: SearchSelection,
+  merged: MergedFolds,
+): { readonly position: number; readonly inner: number }[] {
+  const failures = [];
+  for (let event = 0; event < folds.positions.length; event++) {
+    if (events.kindAt(folds.positions[event] ?? 0)?.facts.ended !== OutcomeCode.failure) continue;
+    const fold = folds.foldOf(event);
+    const inner = event - folds.rangeOf(fold)[0];
+    failures.push({ position: merged.positionOf({ side: 'audit', fold }), inner });
+  }
+  const leadsFailure = new Uint8Array(rows.length);
+  for (let at = 0; at < rows.length; at++)
+    if (rows.isFailed[rows.kinds[at] ?? 0] === 1) leadsFailure[rows.leads[at] ?? 0] = 1;
+  for (let fold = 0; fold < clientFolds.length; fold++) {
+    const { representative, count } = clientFolds.at(fold);
+    if (leadsFailure[representative] === 0) continue;
+    const position = merged.positionOf({ side: 'client', fold });
+    for (let inner = 0; inner < count; inner++) failures.push({ position, inner });
+  }
+  return failures.sort((one, other) => one.position - other.position);
 }

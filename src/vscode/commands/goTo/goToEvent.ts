@@ -19,6 +19,7 @@ import { withTime } from '../../../log/search/searchEdits';
 import { minuteUsecs, msToUsecs } from '../../../log/time/units';
 import { showStatusNote } from '../../ui/statusNote';
 import { tellScreenReader } from '../../ui/screenReader';
+import type { ExplorerTab } from '../../explorer/explorerTab';
 import { describeFailure } from './describeFailure';
 import { canFetchOlder, fetchUntilReached, goToOrOffer } from './unfetchedEvents';
 
@@ -36,6 +37,15 @@ export const goToPreviousOfSession = createGoToRelated('session', 'previous');
 /** The lens and the status bar pass `wraps`: a click should lead somewhere, even after the last failure. */
 function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
   return (context) => async (options?: { readonly wraps?: boolean }) => {
+    const mayBeOlder = direction === 'previous';
+    const absence = mayBeOlder
+      ? vscode.l10n.t('No failure above')
+      : vscode.l10n.t('No failure below');
+    const tab = context.activeExplorer();
+    if (tab !== undefined) {
+      if (!selectFailure(tab, direction)) showStatusNote([`${absence}.`]);
+      return;
+    }
     const reach = ({ events, at, offset, show }: ActiveLog): boolean => {
       // From the very start of a raw log, its first event is still ahead.
       const from = offset === 0 ? -1 : at;
@@ -47,15 +57,21 @@ function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
       tellScreenReader(() => describeFailure(events, target));
       return true;
     };
-    const mayBeOlder = direction === 'previous';
-    const absence = mayBeOlder
-      ? vscode.l10n.t('No earlier failure')
-      : vscode.l10n.t('No later failure');
     goToOrOffer(context, await getActiveLog(context), { reach, mayBeOlder, absence });
     // A click in the status bar takes the focus, which the keys of this command need.
     if (options?.wraps === true)
       await vscode.commands.executeCommand('workbench.action.focusActiveEditorGroup');
   };
+}
+
+/** Goes by the explorer's table, which has client lines as well as events. False if it has no such failure. */
+function selectFailure(tab: ExplorerTab, direction: 'next' | 'previous'): boolean {
+  const failure = tab.findFailure(direction);
+  if (failure === undefined) return false;
+  const { line, number, count } = failure;
+  tab.reveal(line.id);
+  tellScreenReader(() => vscode.l10n.t('Failure {0} of {1}: {2}', number, count, line.label));
+  return true;
 }
 
 /** Goes to the next or previous event shown for the key, user or session at the cursor. */
@@ -98,7 +114,7 @@ function createGoToRelated(kind: Kind, direction: 'next' | 'previous'): CommandF
         return true;
       };
       const mayBeOlder = direction === 'previous';
-      const absence = (mayBeOlder ? noEarlierMessages : noLaterMessages)[kind]();
+      const absence = (mayBeOlder ? noneAboveMessages : noneBelowMessages)[kind]();
       goToOrOffer(context, active, { reach, mayBeOlder, absence });
     };
   };
@@ -110,16 +126,16 @@ const noSubjectMessages: Readonly<Record<Kind, () => string>> = {
   session: () => vscode.l10n.t('This event names no session.'),
 };
 
-const noLaterMessages: Readonly<Record<Kind, () => string>> = {
-  key: () => vscode.l10n.t('No later event on this key'),
-  user: () => vscode.l10n.t('No later event names this user'),
-  session: () => vscode.l10n.t('No later event in this session (inferred)'),
+const noneBelowMessages: Readonly<Record<Kind, () => string>> = {
+  key: () => vscode.l10n.t('No event below on this key'),
+  user: () => vscode.l10n.t('No event below names this user'),
+  session: () => vscode.l10n.t('No event below in this session (inferred)'),
 };
 
-const noEarlierMessages: Readonly<Record<Kind, () => string>> = {
-  key: () => vscode.l10n.t('No earlier event on this key'),
-  user: () => vscode.l10n.t('No earlier event names this user'),
-  session: () => vscode.l10n.t('No earlier event in this session (inferred)'),
+const noneAboveMessages: Readonly<Record<Kind, () => string>> = {
+  key: () => vscode.l10n.t('No event above on this key'),
+  user: () => vscode.l10n.t('No event above names this user'),
+  session: () => vscode.l10n.t('No event above in this session (inferred)'),
 };
 
 /** Asks for a sequence number: `0x1d`, `29`, or `0xe8:0x1d` with the reboot counter. */

@@ -18,7 +18,7 @@ import { editorBehindError } from './showAt';
 export interface Destination {
   /** Whether it may lie before the first event of the tab. */
   readonly mayBeOlder: boolean;
-  /** What to say if there is none, without a full stop: `No earlier failure`. */
+  /** What to say if there is none, without a full stop: `No failure above`. */
   readonly absence: string;
   /** Moves the cursor to it. False if the log does not have it. */
   readonly reach: (log: ActiveLog) => boolean;
