@@ -94,7 +94,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
   const foreignHover = new ForeignDocumentHover(enabled, (piece) =>
     loadEmbeddedHover(workbench, piece),
   );
-  const onEvents = (uri: vscode.Uri): void => foreignHover.add(uri);
+  const onEvents = foreignHover.add.bind(foreignHover);
   const view = registerSidebar(workbench, subscriptions, logError);
   subscriptions.push(
     watchLanguages(workbench, subscriptions, logError),

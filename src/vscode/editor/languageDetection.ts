@@ -7,6 +7,7 @@ import {
   clientLanguage,
   detectionLength,
   isOwnLanguage,
+  jsonName,
   mayHoldEvents,
 } from '../platform/languageIds';
 import { onEachDocument, rangeBetween } from '../platform/openTexts';
@@ -30,8 +31,8 @@ interface DetectionHost {
   /** The per-file setting. */
   readonly enabled: { valueFor(resource: vscode.Uri): boolean };
   readonly state: vscode.Memento;
-  /** Receives each document that holds events but keeps its language. */
-  readonly onEvents: (uri: vscode.Uri) => void;
+  /** Receives each document that holds events or client lines but keeps its language. */
+  readonly onEvents: (uri: vscode.Uri, isClientLog?: boolean) => void;
   /** Logs errors, such as a document closing during detection. */
   readonly logError: (error: unknown) => void;
 }
@@ -115,15 +116,18 @@ export class LanguageDetection implements vscode.Disposable {
     const text = document.getText(rangeBetween(document, 0, length));
     const mayBeLog = mayChange && (rawClue.test(text) || clientClue.test(text));
     const hasClue = hasEventClue(text);
-    if ((!mayBeLog && !hasClue) || !this.host.enabled.valueFor(document.uri)) return;
+    const mayBeJsonLog = jsonName.test(document.uri.path) && clientClue.test(text);
+    if (!(mayBeLog || hasClue || mayBeJsonLog) || !this.host.enabled.valueFor(document.uri)) return;
     const language =
       mayBeLog && !isAssociated(document) ? await detectLanguage(document, text) : undefined;
     // The AWS Toolkit offers to stop and to clear its Live Tail only in the language that it has set.
     if (language !== undefined && document.uri.scheme === liveTailScheme)
-      this.host.onEvents(document.uri);
+      this.host.onEvents(document.uri, language === clientLanguage);
     else if (language !== undefined && !isAssignedByName(document))
       await vscode.languages.setTextDocumentLanguage(document, language);
     else if (hasClue && (await loadTextKind()).holdsEvents(text)) this.host.onEvents(document.uri);
+    else if (mayBeJsonLog && (await loadClientDocument()).isClientDocument(document))
+      this.host.onEvents(document.uri, true);
   }
 }
 
@@ -145,6 +149,8 @@ function mayAddLog({ document, contentChanges }: vscode.TextDocumentChangeEvent)
 
 const loadTextKind = () =>
   import(/* webpackChunkName: "language" */ '../../answers/input/textKind.js');
+
+const loadClientDocument = () => import(/* webpackChunkName: "client" */ './clientDocument.js');
 
 async function detectLanguage(
   document: vscode.TextDocument,

@@ -12,7 +12,7 @@ import {
 
 /** Gives hovers and the menus of a log to documents that hold events but keep their own language. */
 export class ForeignDocumentHover implements vscode.HoverProvider {
-  private readonly known = new Map<string, vscode.Uri>();
+  private readonly known = new Map<string, { uri: vscode.Uri; isClientLog: boolean }>();
 
   /**
    * @param enabled the per-file setting
@@ -32,9 +32,9 @@ export class ForeignDocumentHover implements vscode.HoverProvider {
     );
   }
 
-  add(uri: vscode.Uri): void {
-    if (this.known.has(uri.toString())) return;
-    this.known.set(uri.toString(), uri);
+  add(uri: vscode.Uri, isClientLog = false): void {
+    if (this.known.get(uri.toString())?.isClientLog === isClientLog) return;
+    this.known.set(uri.toString(), { uri, isClientLog });
     this.publish();
   }
 
@@ -72,9 +72,12 @@ export class ForeignDocumentHover implements vscode.HoverProvider {
     return new ClientHover().provideHover(document, position);
   }
 
-  /** Sets the context key for the menus. It holds URIs, not strings: a remote window gives files another scheme. */
+  /** Sets the context keys for the menus. They hold URIs, not strings: a remote window gives files another scheme. */
   private publish(): void {
-    const uris = [...this.known.values()];
+    const known = [...this.known.values()];
+    const uris = known.map(({ uri }) => uri);
+    const clientUris = known.flatMap(({ uri, isClientLog }) => (isClientLog ? uri : []));
     void vscode.commands.executeCommand('setContext', 'cloudhsm.filesWithEvents', uris);
+    void vscode.commands.executeCommand('setContext', 'cloudhsm.clientLogFiles', clientUris);
   }
 }

@@ -10,6 +10,8 @@ export function isAudit({ isClosed, languageId }: vscode.TextDocument): boolean 
 
 export const clientLanguage = 'cloudhsm-client';
 
+export const jsonName = /\.(?:json|jsonl|ndjson)$/i;
+
 /** The configuration files of Client SDK 5. */
 export const clientConfiguration = { language: 'json', pattern: '**/cloudhsm-*.cfg' };
 

@@ -8,6 +8,7 @@ import { withoutLinks } from '../../../log/text/withoutLinks';
 import type { DecodedAddress } from '../../addresses/decodedAddress';
 import { clusterUri, parseExplorerUri } from '../../addresses/explorerAddress';
 import { baseName } from '../../addresses/tabName';
+import { isClientDocument } from '../../editor/clientDocument';
 import { findEventPiece } from '../../editor/reading/documentPieces';
 import { clientLanguage, isAudit, mayHoldEvents } from '../../platform/languageIds';
 import { activeExplorerUri } from '../../explorer/editorTabs';
@@ -31,7 +32,7 @@ import {
   isTrailFile,
 } from './explorerTarget';
 import { openDecodedText } from './openAsText';
-import { sameUri, textTabUris } from '../../platform/openTexts';
+import { findOpenDocument, sameUri, textTabUris } from '../../platform/openTexts';
 import { findInPages } from '../../../sources/model/listPage';
 import { executeCommand } from '../../platform/commandIds';
 import { withTerm, withTime } from '../../../log/search/searchEdits';
@@ -99,7 +100,7 @@ async function findCursorEventId(
   if (editor === undefined || !isSame(chosen, editor.document.uri)) return undefined;
   const { document, selection } = editor;
   const { line } = selection.active;
-  if (document.languageId === clientLanguage) return line === 0 ? undefined : clientId(line + 1);
+  if (isClientDocument(document)) return line === 0 ? undefined : clientId(line + 1);
   const piece = mayHoldEvents(document) ? findEventPiece(document, selection.active) : undefined;
   const found = piece && findFieldAt(piece.text, piece.start);
   return found && eventIdOfRow(AuditLog.of(found.eventText).table, 0);
@@ -118,10 +119,12 @@ async function returnToOrigin(context: CommandContext, text: vscode.Uri): Promis
   return true;
 }
 
-/** Opens the explorer, or decoded text if the user prefers that. */
+/** Opens the explorer, or decoded text if the user prefers that. Decoded text cannot show a client log. */
 async function showLogs(context: CommandContext, chosen: readonly LogArgument[]): Promise<void> {
   const [first] = chosen;
-  if (first === undefined || !context.prefersText()) await showExplorer(context, chosen);
+  const isClient = first instanceof vscode.Uri && isClientDocument(findOpenDocument(first));
+  if (first === undefined || isClient || !context.prefersText())
+    await showExplorer(context, chosen);
   else await openDecodedText(context, mergedAddress(chosen), await findCursorEvent(context, first));
 }
 

@@ -14,7 +14,8 @@ import {
 } from '../../addresses/explorerAddress';
 import { explorerScheme } from '../../addresses/schemes';
 import { streamUri, parseStreamUri } from '../../addresses/streamAddress';
-import { auditLanguage, decodedLanguage, clientLanguage } from '../../platform/languageIds';
+import { isClientDocument } from '../../editor/clientDocument';
+import { auditLanguage, decodedLanguage } from '../../platform/languageIds';
 import { type ClusterNode, type StreamNode, connectionNodeOf } from '../../tree/nodes';
 import { readListingFile } from '../../../sources/files/listingFile';
 import { HumanError } from '../../../sources/humanError';
@@ -130,8 +131,8 @@ export function activeLogTextUri(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
   // A file that is too large for extensions has a tab but no editor.
   if (document === undefined) return activeFile();
-  const isLog = [auditLanguage, decodedLanguage, clientLanguage].includes(document.languageId);
-  if (isLog) return document.uri;
+  const isLog = [auditLanguage, decodedLanguage].includes(document.languageId);
+  if (isLog || isClientDocument(document)) return document.uri;
   // A document that wraps or quotes events keeps its own language.
   const text = document.getText();
   return detectWrappingContainer(text) !== undefined || holdsEvents(text)
