@@ -47,4 +47,13 @@ describe('a client error in the window', () => {
     );
     assert.doesNotMatch(await meaning.innerText(), /Incorrect authentication/);
   });
+
+  it('is reached with F8 in its text tab', async () => {
+    const { page } = window();
+    await window().openFile('cloudhsm-pkcs11.log');
+    await page.locator('.squiggly-error').first().waitFor();
+    await window().goToLine(3);
+    await page.keyboard.press('F8');
+    await page.locator('[id="status.editor.selection"]', { hasText: 'Ln 4,' }).waitFor();
+  });
 });
