@@ -81,6 +81,7 @@ export const tracedPin = String.raw`\bp(?:Old|New)?Pin(?:\[\w{1,16}\]|\b)`;
 
 /** `PIN: incorrect` is a message: a PIN of CloudHSM is `user:password`, never one word. */
 const pinState = String.raw`(?<=(?<![\w.-])pin: )(?:incorrect|invalid|locked|expired|required)[.,;:]?`;
+const passwordWord = '(?:password|passphrase|pin)';
 /** Requires a digit or a symbol in the next word, which rules out prose. */
 const noWord = String.raw`(?=[a-z]{0,64}[\d_&@#$%!*])`;
 
@@ -220,9 +221,9 @@ export const secretPatterns = {
     String.raw`(?:\b|_)pin\s+(?:is\s+)?(?!(?:incorrect|invalid|locked|expired):|\w+:\S*\.[a-z]{1,3}:\d)(?=[^\s:]+:\S)`,
   ),
   quotedInProse: secretAfter(
-    String.raw`\b(?:password|passphrase|pin|secret)\s+(?:is\s+)?(?=["'“][^\s,:}\]])`,
+    String.raw`\b(?:password|passphrase|pin|secret)\s+(?:is:?\s+)?(?=["'“][^\s,:}\]])`,
   ),
-  statedInProse: secretAfter(String.raw`\b(?:password|passphrase|pin)\s+is:?\s+(?!CKR_)${noWord}`),
+  statedInProse: secretAfter(String.raw`\b${passwordWord}\s+is:?\s+(?!CKR_)${noWord}`),
   // A setting without `=`
   settingWithoutEquals: secretAfter(
     String.raw`${afterPrefix}\s{0,64}${wholeName}\s+${noWord}(?!CKR_)`,
@@ -286,9 +287,9 @@ export const secretPatterns = {
     String.raw`((?:\[|, )-[pP], )(?<!${otherListedOption})(?!${listedPort})${listedValue}`,
     'g',
   ),
-  // with password …, if the word has a digit or a symbol other than the punctuation around it
+  // with password …, password is: …, if the word has a digit or a symbol other than the punctuation around it
   afterWithPassword: new RegExp(
-    String.raw`(\bwith (?:the )?(?:password|passphrase|pin)[ \t]+)(?!(?:[a-z]{0,64}[:,=([])?CK[RU]_[A-Z_]+\b|failed!?(?![^\s"\\])|\*{4}|\\|[=|–—-]+(?:>|\\{1,16}u003e)?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`,
+    String.raw`(\bwith (?:the )?${passwordWord}[ \t]+|(?:\b|_)${passwordWord}\s+is:[ \t]*)(?!(?:[a-z]{0,64}[:,=([])?CK[RU]_[A-Z_]+\b|failed!?(?![^\s"\\])|\*{4}|\\|[=|–—-]+(?:>|\\{1,16}u003e)?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`,
     'gi',
   ),
   // AWS_SESSION_TOKEN=…, "SessionToken": "…", X-Amz-Security-Token: …

@@ -66,6 +66,13 @@ const examplesInContext = {
   'a PIN beside a PKCS #11 library': 'libcloudhsm_pkcs11.so bob:hunter22',
   'an option of loginHSM without a space': 'loginHSM -u CU -s bob -phunter22',
   'a passphrase that is stated with a colon': 'the passphrase is: hunter22',
+  'a stated password whose digits follow a hyphen': 'login failed, password is: hunter-2027',
+  'a stated password with its user': 'login failed, password is: app:hunter22',
+  'a stated password in quotes': 'login failed, password is: "hunter two"',
+  'a stated password without a space': 'login failed, password is:hunter-2027',
+  'the stated value of a variable': 'login failed, HSM_PIN is: hunter-2027',
+  'a PIN after "credentials"': 'Unable to log in with credentials app_cu:hunter22',
+  'a PIN some words after "credential"': 'The Credential that was refused is (app_cu:hunter22)',
   'a continued command': 'tool --password \\\n  hunter22',
   'an argument on the next line': '- --password\n- hunter22',
   'the value of an entry': '- name: HSM_PASSWORD\n  type: text\n  value: hunter22',
@@ -113,6 +120,13 @@ const quotings: Record<string, (text: string) => string> = {
 
 const harmless = [
   'The result for the password is: CKR_PIN_INCORRECT',
+  'the HSM password is: incorrect',
+  'the HSM password is: expired.',
+  'The result for the PIN is: failed(0x000000a0)',
+  'HSM: The specified PIN is locked:session.c:674:',
+  'failed to retrieve credentials from vault.example.com:8200 or 10.0.1.10:2223',
+  'no credentials in arn:aws:iam::111122223333:role/signer or https://example.com/role',
+  'worker:signing-7 has no credentials',
   'Login with password failed.',
   'Login with password authentication: CKR_PIN_INCORRECT',
   'Login with password (attempt 2)',
@@ -235,6 +249,8 @@ describe('a private key or another secret without the name of a password', () =>
       examples;
     const texts = [
       ...keys,
+      'refused, password is: hunter-2027',
+      'refused credentials app_cu:hunter22',
       unquotedList,
       afterWithPassword,
       sessionToken,
