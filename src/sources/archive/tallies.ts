@@ -8,7 +8,7 @@ import * as path from 'node:path';
 import { type CacheFiles, createMarker } from '../cache/cacheFiles';
 import { setAsideSuffix } from '../cache/segment';
 import type { StreamCache } from '../cache/streamCache';
-import { allTime, endOfTimeMs } from '../model/timeRange';
+import { endOfTimeMs } from '../model/timeRange';
 
 const tallyName = /^held-(\d+)-before-(\d+)/;
 
@@ -43,7 +43,9 @@ export async function renewTally(
 ): Promise<void> {
   const create = (name: string) => createMarker(files, cache.folder, name);
   const last = await cache.lastTimeMs(endOfTimeMs);
-  const current = `held-${await cache.count(allTime)}-before-${(last ?? 0) + 1}`;
+  // Counting can come upon later events, which a concurrent run has just added.
+  const before = (last ?? 0) + 1;
+  const current = `held-${await cache.count({ from: 0, to: before })}-before-${before}`;
   if (last !== undefined && !earlier.includes(current)) await create(current);
   for (const name of earlier.filter((one) => one !== current)) {
     if ((await countShortfall(cache, name)) > 0) await create(`${name}${setAsideSuffix}`);
