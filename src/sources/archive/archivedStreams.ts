@@ -106,9 +106,9 @@ export class ArchivedStreams {
     await this.recordLapses(targets, expiry);
     for (const target of targets) await recordListedEnd(directory.files, target);
     await this.fetchNew(targets);
-    for (const { stream, cache } of targets)
-      if (!this.unread.some((one) => one.stream === stream))
-        await forgetListedEnd(directory.files, cache.folder);
+    for (const target of targets)
+      if (!this.unread.some(({ stream }) => stream === target.stream))
+        await forgetListedEnd(directory.files, target);
     const all = [...deleted, ...targets];
     for (const target of all) {
       await archive.consolidate(target.cache);

@@ -56,10 +56,7 @@ async function judgeDeletion(
   { cache, countedBeforeMs }: ArchivedStream,
   { expiredBefore }: Expiry,
 ): Promise<Deletion['state']> {
-  const listed = (await files.list(cache.folder)).map((name) =>
-    Number(listedName.exec(name)?.[1] ?? -1),
-  );
-  const last = listed.reduce(
+  const last = (await readListedEnds(files, cache.folder)).reduce(
     (one, other) => Math.max(one, other),
     Math.max((await cache.lastTimeMs(endOfTimeMs)) ?? -1, countedBeforeMs - 1),
   );
@@ -81,7 +78,8 @@ async function findLastAuditEvent(cache: StreamCache): Promise<StoredEvent | und
 
 /** For a stream that is listed. Another run may have listed the streams just before this one was created. */
 export async function forgetDeletion(files: CacheFiles, folder: string): Promise<void> {
-  await removeMarkers(files, folder, markerName);
+  for (const name of await files.list(folder))
+    if (markerName.test(name)) await files.remove(path.join(folder, name));
 }
 
 /** Notes the time of a stream's last event before it is fetched. If that fails, a deletion still counts what was lost. */
@@ -94,12 +92,15 @@ export async function recordListedEnd(
     await createMarker(files, cache.folder, `listed-${Math.floor(lastEventTime)}`);
 }
 
-/** For a stream that has been read to its end. */
-export async function forgetListedEnd(files: CacheFiles, folder: string): Promise<void> {
-  await removeMarkers(files, folder, listedName);
+/** For a stream that has been read to its end. A later time stays, because a concurrent run may have noted it since. */
+export async function forgetListedEnd(
+  files: CacheFiles,
+  { stream: { lastEventTime = -1 }, cache: { folder } }: ArchivedStream,
+): Promise<void> {
+  for (const time of await readListedEnds(files, folder))
+    if (time <= lastEventTime) await files.remove(path.join(folder, `listed-${time}`));
 }
 
-async function removeMarkers(files: CacheFiles, folder: string, pattern: RegExp): Promise<void> {
-  for (const name of await files.list(folder))
-    if (pattern.test(name)) await files.remove(path.join(folder, name));
+async function readListedEnds(files: CacheFiles, folder: string): Promise<readonly number[]> {
+  return (await files.list(folder)).flatMap((name) => listedName.exec(name)?.[1] ?? []).map(Number);
 }

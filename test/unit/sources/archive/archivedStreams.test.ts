@@ -216,6 +216,28 @@ describe('an archive whose events have expired in CloudWatch', () => {
     assert.match(stderr, /cannot be used[^]*hsm-a was deleted after it was cached/);
   });
 
+  it('counts an event that a concurrent run could not fetch when its stream is deleted @slow', async () => {
+    retain(7);
+    let other: Promise<unknown> | undefined;
+    const files: CacheFiles = {
+      ...nodeCacheFiles,
+      async write(file, bytes) {
+        if (file.endsWith('.index') && other === undefined) {
+          append(30, 1);
+          endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+          endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
+          await (other = read().catch(() => undefined));
+          endpoint.faults.clear();
+        }
+        return nodeCacheFiles.write(file, bytes);
+      },
+    };
+    assert.deepEqual((await read(files)).unread, []);
+    endpoint.store.deleteStream(group, 'hsm-a');
+    const { count, deleted } = await read();
+    assert.deepEqual([count, deleted[0]!.state], [30, 'unexpired']);
+  });
+
   it('rewrites a damaged stream.json if the stream is still listed', async () => {
     filesEnding('stream.json').forEach(overwrite);
     const { count, damage } = await read();
