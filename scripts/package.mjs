@@ -1,4 +1,4 @@
-// npm run package: builds the .vsix and the npm package, which must stay small, and their checksums.
+// npm run package: builds the .vsix and the npm package, and their checksums.
 // The names have no version, so that commands in the manual stay the same.
 //   --built   the bundles in dist/ are fresh: do not build them again
 import { spawnSync } from 'node:child_process';
@@ -8,7 +8,6 @@ import path from 'node:path';
 import { extensionPage } from './extensionPage.mjs';
 import { npmCommand, root, setup } from './setup.mjs';
 
-const maxBytes = 3_000_000;
 const stage = 'out/vsix';
 const page = 'extensionPage.md';
 const readme = 'README.md';
@@ -71,12 +70,7 @@ run({
 });
 rmSync(stage, { recursive: true });
 
-for (const file of files) {
-  const { size } = statSync(file);
-  console.log(`${file}: version ${version}, ${megabytes(size)}`);
-  if (size <= maxBytes) continue;
-  console.error(`That is more than ${megabytes(maxBytes)}. Look at what the list above holds.`);
-  process.exit(1);
-}
+for (const file of files)
+  console.log(`${file}: version ${version}, ${megabytes(statSync(file).size)}`);
 writeFileSync(checksums, files.map((file) => `${sha256(file)}  ${file}\n`).join(''));
 console.log(`${checksums}: their checksums`);

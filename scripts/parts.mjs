@@ -107,7 +107,7 @@ export const parts = [
   },
   {
     name: 'package',
-    what: 'the .vsix and the npm package are made and are small',
+    what: 'the .vsix and the npm package are made',
     run: ['scripts/package.mjs', '--built'],
     needs: ['build'],
   },
@@ -176,7 +176,7 @@ export const parts = [
   {
     name: 'release-install',
     group: 'release',
-    what: 'cloudhsm-logs installs from git, a package and the .vsix, and VS Code with npm 12',
+    what: 'the packages are small, cloudhsm-logs installs from them and git, and VS Code with npm 12',
     run: [...mocha, '--timeout', '0', 'out/test/install/*.test.js'],
     after: ['types'],
     needs: ['package', 'release-vscode'],
