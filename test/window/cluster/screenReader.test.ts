@@ -4,6 +4,7 @@ import { auditLog, loginOf } from '../../extension/auditTexts';
 import { until } from '../../host/until';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
+import { takePicture } from '../pictures';
 import { useWindow } from '../useWindow';
 
 const cluster = 'cluster-abcdefghij2';
@@ -72,11 +73,15 @@ describe('what a screen reader is told', () => {
       wanted.test((await at(selector).getAttribute(`aria-${part}`)) ?? ''),
     );
 
-  function sendLogins(count: number, facts: Parameters<typeof loginOf>[1] = { response }): void {
+  function sendLogins(
+    count: number,
+    facts: Parameters<typeof loginOf>[1] = { response },
+    user = 'app',
+  ): void {
     const events = Array.from({ length: count }, () => {
       const timestamp = startMs + ++sequence * 4000;
       const usecs = BigInt(timestamp) * 1000n;
-      return { timestamp, message: loginOf('app', { ...facts, usecs, sequence }) };
+      return { timestamp, message: loginOf(user, { ...facts, usecs, sequence }) };
     });
     endpoint.store.seed(`/aws/cloudhsm/${cluster}`, 'hsm-a4tzqk7wnme', events);
   }
@@ -155,18 +160,83 @@ describe('what a screen reader is told', () => {
     await waitForAnnouncement(/do not allow logs:/);
   });
 
-  it('keeps the focused incident as it is while its count grows', async () => {
+  /** Shows an incident of seven refused logins in Live, and focuses one of its controls. */
+  async function focusLiveIncident(control: string): Promise<void> {
     await startLive();
     await at('#tab-findings').click();
+    // These come later than the first verdict, and a further finding is never held.
+    await at('.incident:has-text("could not be fully audited")').waitFor();
+    await at('.rest:has-text("no deletion protection")').waitFor();
     sendLogins(7);
     await waitForAnnouncement(/app was refused/);
-    await at('.disclosure:has-text("7 times")').focus();
-    sendLogins(4);
-    await at('.banners:has-text("11 times")').waitFor({ state: 'attached' });
-    sendLogins(1);
-    await at('.banners:has-text("12 times")').waitFor({ state: 'attached' });
+    await at(`.incident:has-text("7 times") ${control}`).focus();
+  }
+
+  async function growIncident(count: number, total: number, user?: string): Promise<void> {
+    sendLogins(count, { response }, user);
+    await at(`.banners:has-text("${total} times")`).waitFor({ state: 'attached' });
+  }
+
+  it('keeps the focused incident as it is while its count grows', async () => {
+    await focusLiveIncident('.disclosure');
+    await growIncident(4, 11);
+    await growIncident(1, 12);
     assert.match(await at(':focus').innerText(), /7 times/);
     await explorer.search.focus();
+    await at('.disclosure:has-text("12 times")').waitFor();
+  });
+
+  it('draws the latest count a minute after the first that it held, and keeps the focus', async () => {
+    await focusLiveIncident('.disclosure');
+    await at('body').evaluate(`{
+      const [set, clear] = [setTimeout, clearTimeout];
+      window.minutes = new Map();
+      window.setTimeout = (run, ms) => {
+        const id = set(ms === 60000 ? () => {} : run, ms);
+        if (ms === 60000) minutes.set(id, run);
+        return id;
+      };
+      window.clearTimeout = (id) => (minutes.delete(id), clear(id));
+    }`);
+    for (const total of [9, 11]) {
+      await growIncident(1, total - 1);
+      await until('an update is held', () => at('body').evaluate('minutes.size > 0'));
+      const timer: number = await at('body').evaluate('[...minutes.keys()][0]');
+      await growIncident(1, total);
+      await at('body').evaluate(`minutes.get(${timer})()`);
+      await at(`.disclosure:focus:not(:has-text("${total - 2} times"))`).waitFor();
+    }
+  });
+
+  for (const [name, control, keys] of [
+    ['its button', 'button:text("Mark as reviewed…")', ['Enter']],
+    ['its checkbox', 'input', ['Space', 'Enter']],
+  ] as const) {
+    it(`draws an incident that has grown unheard, instead of reviewing it with ${name}`, async () => {
+      const prompt = window().page.getByText('What did the review find?').first();
+      await focusLiveIncident(control);
+      await growIncident(4, 11);
+      await growIncident(1, 12);
+      for (const key of keys) await press(key);
+      await waitForAnnouncement(/The findings have just changed\. Try again\./);
+      assert.doesNotMatch(await at('.incident:has(:focus) .disclosure').innerText(), /7 times/);
+      assert.ok(!(await prompt.isVisible()));
+      await takePicture(window(), 'findings-grown-before-review');
+      await press('Enter');
+      await prompt.waitFor();
+    });
+  }
+
+  it('reviews an unchanged incident while another has grown, and draws that', async () => {
+    await focusLiveIncident('.disclosure');
+    sendLogins(7, { response }, 'other');
+    await at('.incident:has-text("other was refused 7")').waitFor();
+    await at('.incident:has-text("app was refused 7") input').focus();
+    await growIncident(4, 11, 'other');
+    await growIncident(1, 12, 'other');
+    await press('Space');
+    await press('Enter');
+    await window().page.getByText('What did the review find?').first().waitFor();
     await at('.disclosure:has-text("12 times")').waitFor();
   });
 

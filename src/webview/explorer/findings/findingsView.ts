@@ -4,6 +4,7 @@ import type {
   VerdictView,
 } from '../../../answers/explorerModel/findings/findingsViewModel';
 import type { PageNote, Overview } from '../../../answers/explorerModel/viewModel';
+import { minuteMs } from '../../../log/time/units';
 import { takeKeys } from '../../keyboard';
 import { button, element, fillPlaceholders } from '../../rendering';
 import type { PageView, PageViewModule, ViewHost } from '../pageView';
@@ -12,7 +13,7 @@ import { renderDisclosure, renderLengthLinks, type RenderContext } from './rende
 import { levelIcon, svgIcon } from '../icon';
 import style from './findings.css';
 import type { FindingsState, FromFindings, ToFindings } from './findingsMessages';
-import { shouldHoldUpdate } from './heldUpdate';
+import { hasGrown, shouldHoldUpdate } from './heldUpdate';
 import { renderIncidentCard } from './incidentCard';
 import { renderSections } from './sections';
 import sectionsStyle from './sections.css';
@@ -32,6 +33,7 @@ class FindingsView implements PageView<ToFindings> {
   private displayed: ToFindings | undefined;
   /** An update that is not drawn yet, because a screen reader may be reading the view. */
   private held: ToFindings | undefined;
+  private holdTimer: ReturnType<typeof setTimeout> | undefined;
   private isGrowing = false;
   private readonly checkboxes = new ReviewCheckboxes();
   private revealed: string | undefined;
@@ -49,7 +51,7 @@ class FindingsView implements PageView<ToFindings> {
       this.focusedKey = (target as HTMLElement).closest<HTMLElement>('[data-key]')?.dataset.key;
     });
     document.addEventListener('focusin', ({ target }) => {
-      if (this.held !== undefined && !this.root.contains(target as Node)) this.show(this.held);
+      if (!this.root.contains(target as Node)) this.showHeld();
     });
     this.root.addEventListener('scrollend', () =>
       this.saveState({ scrollTop: this.root.scrollTop }),
@@ -60,13 +62,26 @@ class FindingsView implements PageView<ToFindings> {
     const before = this.displayed?.findings;
     this.report(message);
     const mayWait = this.isGrowing && message.findings.chosen === this.revealed;
-    if (mayWait && before && shouldHoldUpdate(this.root, before, message.findings))
+    if (mayWait && before && shouldHoldUpdate(this.root, before, message.findings)) {
+      if (this.held === undefined) this.holdTimer = setTimeout(() => this.showHeld(), minuteMs);
       this.held = message;
-    else this.show(message);
+    } else this.show(message);
+  }
+
+  private showHeld(): void {
+    if (this.held !== undefined) this.show(this.held);
+  }
+
+  /** Draws a held update. If it has more of these incidents, none is sent, and the extension asks to try again. */
+  private review(ids: readonly string[]): void {
+    const isStale = this.held && hasGrown(ids, this.displayed?.findings, this.held.findings);
+    this.host.send({ type: 'review', incidents: isStale ? [] : ids });
+    this.showHeld();
   }
 
   private show({ serial, ...message }: ToFindings): void {
     this.held = undefined;
+    clearTimeout(this.holdTimer);
     if (JSON.stringify(message) !== JSON.stringify(this.displayed)) {
       const isFirst = this.displayed?.findings.verdict === undefined;
       this.displayed = message;
@@ -97,7 +112,7 @@ class FindingsView implements PageView<ToFindings> {
 
   showOverview({ empty, isGrowing = false }: Overview): void {
     this.isGrowing = isGrowing;
-    if (!isGrowing && this.held !== undefined) this.show(this.held);
+    if (!isGrowing) this.showHeld();
     const action = empty?.actions.find(({ kind }) => kind === 'remedy');
     const failure = empty && action && { content: empty.content, isWarning: true, action };
     if (JSON.stringify(failure) === JSON.stringify(this.failure)) return;
@@ -157,7 +172,8 @@ class FindingsView implements PageView<ToFindings> {
         host.send({ type: 'lengths', lengths });
         this.draw();
       },
-      send: (message) => host.send(message),
+      send: (message) =>
+        message.type === 'review' ? this.review(message.incidents) : host.send(message),
     };
   }
 

@@ -1,7 +1,8 @@
 import type { FindingsViewModel } from '../../../answers/explorerModel/findings/findingsViewModel';
+import { formatSize } from './reviewCheckboxes';
 
 /**
- * Whether an update from Live should wait until the focus leaves the view. Drawing replaces the focused element, so a
+ * Whether an update from Live should wait while the focus is in the view. Drawing replaces the focused element, so a
  * screen reader would begin an incident's story again with every new event. A further incident, step or warning never waits.
  */
 export function shouldHoldUpdate(
@@ -26,4 +27,15 @@ function outlineOf({ chosen, notes, failures, verdict }: FindingsViewModel): str
   );
   const warnings = notes.filter(({ isWarning, isTransient }) => isWarning && !isTransient);
   return JSON.stringify([chosen, cards, lengths, warnings.length]);
+}
+
+/** Whether any of these incidents is larger in an update. */
+export function hasGrown(
+  ids: readonly string[],
+  before: FindingsViewModel | undefined,
+  after: FindingsViewModel,
+): boolean {
+  const sizes = new Set(before?.verdict?.incidents.items.map(formatSize));
+  const incidents = after.verdict?.incidents.items ?? [];
+  return incidents.some((one) => ids.includes(one.id) && !sizes.has(formatSize(one)));
 }

@@ -80,6 +80,6 @@ export class ReviewCheckboxes {
 }
 
 /** Changes when an incident grows. The label of its link has the number of its events. */
-function formatSize({ id, level, steps, events }: IncidentView): string {
+export function formatSize({ id, level, steps, events }: IncidentView): string {
   return JSON.stringify([id, level, steps.length, events?.label]);
 }
