@@ -31,6 +31,7 @@ export function explorerStrings() {
     findings: l10n.t('Findings'),
     users: l10n.t('Users'),
     keys: l10n.t('Keys'),
+    status: l10n.t('Status'),
     who: l10n.t('Who'),
     inferred: l10n.t('Dotted names are inferred'),
     inferredMark: l10n.t('(inferred)'),

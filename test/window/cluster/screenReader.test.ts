@@ -240,6 +240,22 @@ describe('what a screen reader is told', () => {
     await at('.disclosure:has-text("12 times")').waitFor();
   });
 
+  it('has a header for each cell of a row, and shows the time first', async () => {
+    await exploreSample();
+    const headers = at('#view-events .head').getByRole('columnheader');
+    const cells = at('.row.event').getByRole('gridcell');
+    await cells.first().waitFor();
+    const names = [/^Status$/, /Local|UTC/, /^Who$/, /^What happened/, /^HSM$/];
+    assert.deepEqual([await headers.count(), await cells.count()], [names.length, names.length]);
+    for (const [column, name] of names.entries())
+      assert.match((await headers.nth(column).textContent()) ?? '', name);
+    const leftOf = async (all: typeof cells, column: number) =>
+      (await all.nth(column).boundingBox())?.x;
+    assert.equal(await leftOf(headers, 1), await leftOf(cells, 0));
+    assert.equal(await leftOf(headers, 2), await leftOf(cells, 2));
+    await takePicture(window(), 'events-headers');
+  });
+
   it('has the failure that Go to Next Failure reaches, or that there is none', async () => {
     await window().openFile('hsm.log');
     await window().page.locator('.statusbar', { hasText: '2 failed' }).waitFor();

@@ -34,6 +34,7 @@ export class TableHead {
     this.root = element(
       'div',
       { class: 'row head', role: 'row', 'aria-rowindex': '1' },
+      element('span', { ...header, class: 'said' }, strings.status),
       this.time,
       element('span', header, strings.who),
       element('span', header, strings.what, this.hint),
