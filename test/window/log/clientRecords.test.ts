@@ -41,7 +41,8 @@ describe('a log of pino', () => {
       .waitFor();
     const texts = await problems.allInnerTexts();
     await takePicture(window(), `pino-problems-${file}`);
-    await page.keyboard.press(shortcuts.problems);
+    await window().runCommand('View: Toggle Panel Visibility');
+    await page.locator('.markers-panel').waitFor({ state: 'hidden' });
     return texts;
   }
 
