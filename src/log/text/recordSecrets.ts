@@ -9,15 +9,20 @@ export interface QuotedLine {
 }
 
 const word = /[^\s"]+/g;
+const nameEnd = /(?<=\w)" ?: +/g;
 const memberEnd = /(?<!\\)"[}\]]{0,16},(?="[^"]{1,64}":)/g;
 /** How many wrappers' escapes are read. A limit keeps the time linear. */
 const maxDepth = 4;
 
 /** Masks a JSON record. A word that is masked in one of its lines is masked in it too, although it may lack the clue. */
-export function maskRecord(json: string, lines: readonly QuotedLine[]): string {
+export function maskRecord(saved: string, lines: readonly QuotedLine[]): string {
+  // Most masks need their clue on the same line.
+  const json = saved.replace(/[\r\n]\s*/g, '');
+  // A mask runs up to the next space, so there is one after each member and none within it.
+  const spaced = json.replace(nameEnd, '":').replace(memberEnd, '$& ');
+  const result = maskSecrets(spaced);
+  const masked = result === spaced ? json : result;
   const hidden = new Set(lines.flatMap(findMaskedWords));
-  // A mask runs up to the next space, so without one it would take the other members too.
-  const masked = maskSecrets(json) === json ? json : maskSecrets(json.replace(memberEnd, '$& '));
   return hidden.size === 0 ? masked : maskWords(masked, hidden, 0);
 }
 

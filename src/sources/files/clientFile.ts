@@ -116,7 +116,7 @@ export async function isClientLog(
   }
 }
 
-/** The last resort, for records only: the reader sees through every wrapping, but would find failures in prose too. */
+/** The last resort, for records with times only: the reader sees through every wrapping, but would find failures in prose too. */
 async function hasFailure(opened: OpenedLog): Promise<boolean> {
   const failures = new ClientFailures();
   try {
@@ -124,7 +124,7 @@ async function hasFailure(opened: OpenedLog): Promise<boolean> {
       failures.addPiece(piece);
       if (!failures.isEmpty) break;
     }
-    return failures.all.length > 0;
+    return failures.all.some(({ last }) => last.timeMs !== undefined);
   } finally {
     await opened.close();
   }

@@ -81,9 +81,6 @@ export interface RowRanges {
   readonly parts: Uint32Array | undefined;
 }
 
-/** The contexts by row. Few rows have one. */
-export type RowContexts = ReadonlyMap<number, PrecedingContext>;
-
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
 export function decodeLineBytes(bytes: Uint8Array, start = 0, end = bytes.length): string {
@@ -97,12 +94,14 @@ export class ClientRowTexts {
   private length = 0;
   private records: readonly WrappedRecord[] = [];
   private next = '';
+  /** The last result of `recordText`, which each row of a record may ask for. */
+  private masked: { readonly record: string; readonly text: string } | undefined;
 
   constructor(
     private readonly ranges: RowRanges,
     private readonly form: ClientFileForm,
     private readonly bytes: PieceBytes,
-    private readonly contexts: RowContexts,
+    private readonly contexts: ReadonlyMap<number, PrecedingContext>,
   ) {}
 
   line(row: number): ClientLine {
@@ -127,17 +126,17 @@ export class ClientRowTexts {
     return isLead ? `${text}\n${this.recordText(row)}` : text;
   }
 
-  /** See `ClientLog`. */
   recordText(row: number): string | undefined {
     const { searched } = this.record(row);
     if (searched === undefined) return undefined;
+    if (searched === this.masked?.record) return this.masked.text;
     const own = this.ranges.parts?.[row] ?? 0;
     let part = own;
     while (this.records[part - 1]?.searched === searched) part--;
     const lines: QuotedLine[] = [];
     for (let line; (line = this.records[part]) && line.searched === searched; part++)
       lines.push({ text: line.text, above: this.contexts.get(row + part - own)?.above });
-    return maskRecord(searched, lines);
+    return (this.masked = { record: searched, text: maskRecord(searched, lines) }).text;
   }
 
   wholeLine(row: number): string {
@@ -159,6 +158,7 @@ export class ClientRowTexts {
       this.length = lengths[row] ?? 0;
       this.records = unwrapRecords(line, layout);
       this.next = next;
+      this.masked = undefined;
     }
     return this.records[parts?.[row] ?? 0] ?? { text: '', start: 0, end: 0 };
   }

@@ -144,7 +144,8 @@ export const textWithoutSource = memoizeByLine(({ message }) =>
 
 /** The form of an application's or a tool's line, if it is part of an error. */
 export const errorFormOf = memoizeByLine((line) =>
-  line.kind === 'other' && (clue.test(line.message) || isErrorLevel(line.recordLevel ?? ''))
+  line.kind === 'other' &&
+  (clue.test(line.message) || clue.test(line.recordLevel?.replace(/^[56]0$/, 'error') ?? ''))
     ? classifyText(textWithoutSource(line), line.recordLevel)
     : undefined,
 );

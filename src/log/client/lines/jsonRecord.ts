@@ -7,28 +7,29 @@ import { looksLikeClientLog } from './looksLikeClientLog';
 /** The names that members of each role have, in upper or lower case. `a.b` also matches a member `b` within `a`. */
 const memberPaths = {
   time: '@timestamp timestamp time ts @t asctime date datetime timeMillis epochSecond __REALTIME_TIMESTAMP',
-  level: 'level levelname level_name lvl logLevel severity severityText log.level @l @level',
+  level:
+    'level levelname level_name lvl logLevel log_level severity severityText severity_text log.level @l @level',
   /** Best first: the replicas of a pod have the same container name. */
   source:
     '@logStream logStream logStreamName container_id containerId docker_id dockerId pod pod_name podName container container_name containerName hostname _hostname',
-  /** A whole line of the log, however deeply it is nested. */
+  /** A whole line of the log. */
   line: 'log message @message',
   /** Marks a record of rsyslog, whose `msg` is a whole line. */
   raw: 'rawmsg',
   /** The part of the application that wrote the record. The letters “hsm” count anywhere in it. */
   logger:
-    'logger logger_name loggerName log.logger name category sourceContext module @module component caller class function func',
+    'logger logger_name loggerName log.logger name category channel target sourceContext module @module component caller class function func',
   /** The service, its host, and where a shipper found the record. Neither these nor their members say what failed. */
   origin:
-    'service service.name service_name serviceName app application appName processName function_name function_arn host host.name ' +
-    'kubernetes resource agent tags source log.file log.file.path logGroup logGroupName logName _index ecs_cluster ecs_task_arn ecs_task_definition',
+    'service service.name service_name serviceName app application appName processName function_name function_arn host host.name machineName ' +
+    'namespace ddtags kubernetes resource agent tags log.file log.file.path logGroup logGroupName logName _index ecs_cluster ecs_task_arn ecs_task_definition',
   /** A logger's message, whose facts are often in other members. */
   message: 'msg event @m @mt renderedMessage messageTemplate',
   /** Where Splunk, Loki and others keep a line. In a record with a message, these may hold a request instead. */
   body: 'full_message short_message localizedMessage textPayload _raw body body.stringValue text line',
   /** The `message` inside one of these is that error. */
   error:
-    'error err errorMessage error_message errorMsg error_msg error.message exception exception.message exc thrown reason',
+    'error err errorMessage error_message errorMsg error_msg error.message exception exception.message exc thrown throwable reason',
   /** These count only if they name the HSM or a known error. */
   trace: 'stack stack_trace stacktrace error.stack_trace exception.stacktrace exc_info @x',
   /** Its members count as the record's own. */
@@ -201,12 +202,12 @@ export function isMessage({ role, isString, depth }: RecordMember): boolean {
 
 /** Its own message, which may be empty, or else one that a wrapper of an unknown name holds. */
 export function findMainMessage({ members }: JsonRecord): RecordMember | undefined {
-  const own = members.filter((one) => isMessage(one) && one.value !== '');
+  const own = members.filter(isMessage);
   return (
-    own.find((one) => one.role === 'line') ??
-    own.find((one) => one.role === 'message') ??
+    own.find((one) => one.role === 'line' && one.value !== '') ??
+    own.find((one) => one.role === 'message' && one.value !== '') ??
+    own.find((one) => one.role !== 'body') ??
     own[0] ??
-    members.find(isMessage) ??
     members.find(({ role, isString }) => isString && (role === 'line' || role === 'message'))
   );
 }

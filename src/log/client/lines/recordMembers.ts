@@ -11,6 +11,7 @@ import { hasClientMark, looksLikeClientLog } from './looksLikeClientLog';
 const prose = /[ \\]|[A-Z]_[A-Z]|xception|rror|::|[Hh]sm|HSM|kcs|KCS/;
 /** A longer value is more than a time, as where two records have run together. */
 const maxTimeLength = 40;
+const codeOrCall = /^(?:CKR_(?!OK$)[A-Z_]+|C_[A-Z][A-Za-z]+)$/;
 const address = /^\d{1,3}(?:\.\d{1,3}){3}(?::\d+)?$/;
 
 /** Whether the value alone shows that it is a line or a failure of the CloudHSM client. */
@@ -27,10 +28,8 @@ function hasClientText(member: RecordMember): boolean {
 
 /** Whether a message is what another logger wrote: a line with a header, a line of a trace, or JSON. `{Id}` begins a template. */
 export function isForwarded(member: RecordMember | undefined): boolean {
-  return (
-    member !== undefined &&
-    (/^(?:\{(?![\w@$])|\\t| +at |Caused by: )/.test(member.value) || hasHeader(member))
-  );
+  if (member === undefined) return false;
+  return /^(?:\{(?![\w@$])|\\t| +at |Caused by: )/.test(member.value) || hasHeader(member);
 }
 
 /** Whether it begins with a time, as a logger's line does. A password may look like one. */
@@ -47,10 +46,7 @@ export function isKnownError({ value }: RecordMember): boolean {
 
 /** Whether it is a code or function of PKCS #11, or the address of an HSM. These cannot be secret. */
 export function isFact({ name, value }: RecordMember): boolean {
-  return (
-    /^(?:CKR_(?!OK$)[A-Z_]+|C_[A-Z][A-Za-z]+)$/.test(value) ||
-    (address.test(value) && hasHsmName(name))
-  );
+  return codeOrCall.test(value) || (address.test(value) && hasHsmName(name));
 }
 
 /** Some values report an error only with their name, as in `"cluster-coverage": "inconsistent"`. */

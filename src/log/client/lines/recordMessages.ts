@@ -1,7 +1,4 @@
-/**
- * What is shown of a JSON record, however it was saved. Its other members may be cookies or tokens, which masking does
- * not recognise.
- */
+/** What is shown of a JSON record. Its other members may be cookies or tokens, which masking does not recognise. */
 import { unescapeJson } from '../../containers/json/jsonTree';
 import { announcesSecret, maskSecrets } from '../../text/secrets';
 import { hasHsmName } from './errorForms';
@@ -16,6 +13,8 @@ export interface RecordMessage {
 
 /** Text to which nothing may be appended: JSON, several lines, or a record of the SDK. */
 const ownStructure = /^\{(?![\w@$])|[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
+/** More would not fit in a row, and each is compared with the whole message. */
+export const maxAppended = 8;
 
 /**
  * Its message, an error of one line, and any member that is by itself a line or an error of the client.
@@ -25,10 +24,11 @@ export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
   const main = findMainMessage(record);
   // A shipper may put the members of a record beside that record.
   const stored = main?.value.startsWith('{') ? unescapeJson(main.value) : '';
+  const copies = new Set(stored.match(/"[^"\\]*(?:\\.[^"\\]*)*"?/g));
   const messages: RecordMessage[] = [];
   for (const member of record.members) {
     const { name, value, isString } = member;
-    if (!isString || value === '' || (member !== main && stored.includes(`"${value}"`))) continue;
+    if (!isString || value === '' || copies.has(`"${value}"`)) continue;
     if (isShown(member, main)) messages.push({ member, text: unescapeJson(value) });
     else if (isErrorWithName(member)) messages.push({ member, text: `"${name}": "${value}"` });
   }
@@ -41,7 +41,7 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
   const isError = role === 'error' && !isListed;
   // Without a message, any member may say what happened.
   if (main === undefined) return isError || isHsmSentence(value) || hasHeader(member);
-  if (isError) return !/^\{|\\n./.test(value);
+  if (isError) return depth <= main.depth + 1 && !/^\{|\\n./.test(value);
   return !isListed && depth <= main.depth && (role === 'line' || name === 'msg');
 }
 
@@ -62,15 +62,15 @@ function joinErrors(
   main: RecordMember | undefined,
 ): readonly RecordMessage[] | undefined {
   const first = messages.find(({ member }) => member === main);
-  if (first === undefined || messages.length === 1) return undefined;
   const others = messages.filter((one) => one !== first);
+  if (first === undefined || others.length === 0 || others.length > maxAppended) return undefined;
   if (others.some(({ member }) => member.role === 'line' && isMessage(member))) return undefined;
   if (!messages.every(({ member, text }) => isJoinable(text) && !hasHeader(member)))
     return undefined;
   const known = messages.filter(({ member }) => isClientText(member) || isKnownError(member));
   if (known.length > 1) return undefined;
   const { member } = known[0] ?? [first, ...others].find(({ text }) => hasHsmName(text)) ?? first;
-  const added = others.filter(({ text }) => !first.text.includes(text)).map((one) => one.member);
+  const added = others.map((one) => one.member);
   return [{ member, text: appendMembers(first.text, added) }];
 }
 
@@ -79,7 +79,9 @@ export function isJoinable(text: string): boolean {
   return !ownStructure.test(text) && maskSecrets(text) === text && !announcesSecret(text);
 }
 
-export function appendMembers(text: string, added: readonly RecordMember[]): string {
+/** Leaves out those whose value the text has already. */
+export function appendMembers(text: string, members: readonly RecordMember[]): string {
+  const added = members.filter(({ value }) => !text.includes(unescapeJson(value)));
   const parts = [text, ...added.map(({ name, value }) => `${name}: ${unescapeJson(value)}`)];
   return added.length === 0 ? text : parts.map((part) => part.trimEnd()).join(' - ');
 }

@@ -12,7 +12,7 @@ import {
 } from './jsonRecord';
 import { parseClientLine } from './lineForms';
 import { isClientText, isFact, isForwarded } from './recordMembers';
-import { appendMembers, isJoinable } from './recordMessages';
+import { appendMembers, isJoinable, maxAppended } from './recordMessages';
 
 /** A line as the client or the application wrote it. */
 export interface PrintedRecord {
@@ -28,13 +28,13 @@ export interface PrintedRecord {
 /** Inside a path, a bucket, a thread or a token, these letters say nothing about an error. */
 const hsmInWord = /(?<!cloud)(?:(?<=[\w/.@=+-])hsm|hsm(?!s?(?![\w/@=+-]|\.\w)))/gi;
 const loggerRoles = new Set(['level', 'logger', 'error', 'trace']);
-const maxFacts = 8;
 
 /** Whether it only stores a line, so that its other members are a shipper's and say nothing about that line. */
 export function isShipperRecord(record: JsonRecord): boolean {
-  if ((findMainMessage(record)?.role ?? 'message') === 'message') return false;
+  const { role = 'message', depth = 0 } = findMainMessage(record) ?? {};
+  if (role === 'message') return false;
   const isFromLogger = (member: RecordMember): boolean =>
-    member.depth === 0 && (loggerRoles.has(member.role ?? '') || isFact(member));
+    member.depth <= depth && (loggerRoles.has(member.role ?? '') || isFact(member));
   return isContainerRecord(record) || !record.members.some(isFromLogger);
 }
 
@@ -53,9 +53,9 @@ export function markFailure(record: JsonRecord, lines: readonly PrintedRecord[])
     lines[0];
   if (line === undefined) return;
   line.isAboutHsm = true;
-  const facts = record.members.filter((one) => isFact(one) && !line.text.includes(one.value));
+  const facts = record.members.filter(isFact).slice(0, maxAppended);
   if (facts.length > 0 && isJoinable(line.text) && judgeLine(line)?.isException !== true)
-    line.text = appendMembers(line.text, facts.slice(0, maxFacts));
+    line.text = appendMembers(line.text, facts);
 }
 
 /** The one rule: the record is an error, and one of its members names the HSM or PKCS #11. */

@@ -54,7 +54,7 @@ const runtimePrefix = /^(?:[a-zA-Z]*[^\sa-zA-Z]\S*|(?![A-Z][a-z]+ )\S+ +\S*[:|])
 const levelWord = /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=/;
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
 const ownLevel =
-  /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s|Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
+  /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s\s|\t| at |Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
 /** Members of a container's runtime, of CloudWatch Logs and of the journal. */
 const shipperName = /"(?:log|ingestionTime|@ptr|__CURSOR)"/;
 const header =
@@ -267,7 +267,7 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
     return undefined;
   const records = isWhole ? addOrigin(splitMergedRecords(json.trim()), record) : unwrapJson(record);
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
-  const isLogged = findRecordTime(record) !== undefined && findRecordLevel(record) !== undefined;
+  const isLogged = findRecordLevel(record) && (findRecordTime(record) ?? findMainMessage(record));
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped && !isLogged)) return undefined;
   for (const one of records) {

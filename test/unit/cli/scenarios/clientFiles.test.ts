@@ -255,9 +255,14 @@ describe('a file whose only failure is spread over the members of a record', () 
     }
   });
 
-  it('is no client log without that failure, and neither is prose about one', async () => {
+  it('is no client log without that failure, or if the failure has no time', async () => {
     const prose = 'Once signing has failed on the HSM we restart it.\nThat takes a minute.\n';
-    for (const a of [JSON.stringify({ ...record, level: 'info' }), prose])
+    const untimed = JSON.stringify(
+      { CreateTimestamp: '2026-03-02T09:00:00Z', State: 'HSM creation failed.' },
+      undefined,
+      2,
+    );
+    for (const a of [JSON.stringify({ ...record, level: 'info' }), prose, untimed])
       assert.match((await runCommand(['summary', 'a'], { a })).stderr, /no audit events/);
   });
 });

@@ -63,6 +63,13 @@ describe('the verdict on a JSON record', () => {
     'its message is a template': { ...error, msg: '{Id} was not signed', module: 'hsm' },
     'it has nothing to show': { time, level: 'error', func: 'C_Sign' },
     'its level has an unknown name': { time, kind: 'error', what: 'HSM is gone' },
+    'its message begins with a space': { ...error, msg: ' HSM is gone' },
+    'its source is PKCS #11': { ...error, source: 'pkcs11' },
+    'its level is that of OpenTelemetry': { time, severity_text: 'ERROR', body: 'HSM is gone' },
+    'it is inside a wrapper of an unknown name': {
+      time,
+      event: { LogLevel: 'Error', Message: 'No luck', Category: 'Shop.Hsm' },
+    },
     'its level is alert': { ...error, level: 'alert', msg: 'HSM is gone' },
     'its level is that of Vault': { time, '@level': 'error', '@message': 'HSM pool exhausted' },
     'a shipper has added another level': {
@@ -132,6 +139,16 @@ describe('the text that is shown of a JSON record', () => {
     ['its message', { ...info, msg: 'Signed' }, 'Signed'],
     ['its error of one line', { ...info, msg: 'No', err: { message: 'Gone' } }, 'No - err: Gone'],
     ['a note if its message is empty', { ...info, msg: '' }, '(empty message)'],
+    [
+      'not a request’s body if its message is empty',
+      { ...info, msg: '', body: 'a b' },
+      '(empty message)',
+    ],
+    [
+      'not a reason inside a request',
+      { ...info, msg: 'No', req: { body: { reason: 'a b' } } },
+      'No',
+    ],
     ['a note if it has no message', info, '(message not shown)'],
     [
       'the address and function of a failure',
@@ -155,6 +172,17 @@ describe('the text that is shown of a JSON record', () => {
 });
 
 describe('the whole text of a JSON record', () => {
+  it('hides a password whose clue is in another string', () => {
+    for (const members of [
+      { cmd: ['loginHSM', 'CO', 'admin', 'hunter2'] },
+      { password: ['hunter2'] },
+      { password: { value: 'hunter2' } },
+      { lib: '/opt/cloudhsm/lib/libcloudhsm_pkcs11.so', user: 'app:hunter2' },
+    ])
+      for (const text of wrap({ ...failed, ...members }))
+        assert.match(atOnce(indexClientLog(text)).recordText(0)!, /^(?!.*hunter2).*\*{4}/s, text);
+  });
+
   it('hides a password that only the record above it announces', () => {
     const records = ['keytool -storepass', 'hunter2<x>'].map((msg) => ({
       time,
@@ -427,6 +455,12 @@ describe('a JSON record with its own time and level', () => {
       assert.deepEqual([texts, first?.line.timeMs], [[message], timeMs]);
     });
   }
+
+  it('needs no time after a prefix if it has a message', () => {
+    assert.deepEqual(read('signer app {"level":"info","msg":"Signed","sid":"a"}').texts, [
+      'Signed',
+    ]);
+  });
 
   it('stays a part of a line that has a level or an error itself', () => {
     for (const prefix of ['INFO Received', 'cannot send']) {
