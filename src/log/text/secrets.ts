@@ -103,15 +103,18 @@ const pinShape =
 const colonName =
   /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;
 
+const namedCause = new RegExp(`:(?:${failureName})[.:)]?$`);
+
 /** Masks the password of each `user:password` from an offset on. */
 function maskPins(text: string, from: number): string {
-  return text.replace(pinShape, (found: string, user: string, at: number) =>
-    at < from || (found.includes(':', user.length) && colonName.test(found)) ? found : user + mask,
-  );
+  return text.replace(pinShape, (found: string, user: string, at: number) => {
+    const isName = found.includes(':', user.length) && colonName.test(found);
+    return at < from || isName || namedCause.test(found) ? found : user + mask;
+  });
 }
 
 function maskLine(text: string, patterns = secrets): string {
-  const from = library.test(text) ? 0 : text.search(/credentials?\b/i);
+  const from = library.test(text) ? 0 : text.search(/(?<![a-z])credentials?\b/i);
   const line = from < 0 ? text : maskPins(text, from);
   if (!clue.test(line)) return line;
   let result = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${mask}`) : line;
