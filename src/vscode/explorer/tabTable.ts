@@ -80,8 +80,9 @@ export class TabTable {
     return this.tab.model.events(this.selectedLine());
   }
 
+  /** Until the user selects a row, the first one is still ahead. */
   findFailure(direction: 'next' | 'previous') {
-    return this.tab.model.findFailure(this.selectedLine() ?? -1, direction);
+    return this.tab.model.findFailure(findRow(this.tab.model, this.selected) ?? -1, direction);
   }
 
   get selectedClientRow(): ClientRow | undefined {

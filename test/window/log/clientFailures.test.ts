@@ -20,6 +20,7 @@ const records = [
   { level: 'info', msg: 'request served' },
 ].map((record, at) => ({ time: `2026-03-12T03:12:0${at}.000Z`, ...record }));
 const jsonLines = records.map((record) => `${JSON.stringify(record)}\n`).join('');
+const user = { username: 'admin', role: 'admin', locked: 'false', 'cluster-coverage': 'full' };
 const decodeCommand = 'Open Log Decoded';
 
 describe('the failures of a client that logs JSON', () => {
@@ -31,6 +32,8 @@ describe('the failures of a client that logs JSON', () => {
       'array.json': JSON.stringify(records, undefined, 2),
       'app.log': jsonLines,
       'stack.json': JSON.stringify({ service: 'cloudhsm', level: 'error', msg: 'HSM is slow' }),
+      'users.json': JSON.stringify({ error_code: 0, data: { users: [user] } }, undefined, 2),
+      'last.jsonl': jsonLines.split('\n', 2).join('\n'),
       'events.json': JSON.stringify({ events: [{ timestamp: 1, message: loginOf('alice') }] }),
     },
   }));
@@ -81,15 +84,27 @@ describe('the failures of a client that logs JSON', () => {
     await explorer.row('CKR_PIN_INCORRECT').waitFor();
   });
 
-  it('are not offered as text, and JSON that only mentions an HSM gets no button', async () => {
-    await window().openFile('stack.json');
+  it('are not offered as text, and other JSON or a list of users gets no button', async () => {
+    for (const file of ['stack.json', 'users.json']) await window().openFile(file);
     for (const file of ['events.json', 'app.jsonl']) {
       await open(file);
       const offered = await window().offeredCommands('CloudHSM: Show');
       assert.equal(offered.includes('CloudHSM: Show as Text'), file === 'events.json', file);
     }
-    await window().openFile('stack.json');
-    await button().waitFor({ state: 'hidden' });
+    for (const file of ['stack.json', 'users.json']) {
+      await open('app.jsonl');
+      await window().openFile(file);
+      await button().waitFor({ state: 'hidden' });
+    }
+  });
+
+  it('are reached in the first row, if the user has selected none', async () => {
+    await changeSettings(window(), { 'editor.accessibilitySupport': 'on' });
+    await open('last.jsonl');
+    await editorAction(window(), decodeCommand);
+    await explorer.row('CKR_PIN_INCORRECT').waitFor();
+    await window().runCommand('CloudHSM: Go to Next Failure');
+    await waitForAlert(/Failure 1 of 1: /);
   });
 
   it('are reached with the keys in the explorer, and announced', async () => {

@@ -19,7 +19,6 @@ import { withTime } from '../../../log/search/searchEdits';
 import { minuteUsecs, msToUsecs } from '../../../log/time/units';
 import { showStatusNote } from '../../ui/statusNote';
 import { tellScreenReader } from '../../ui/screenReader';
-import type { ExplorerTab } from '../../explorer/explorerTab';
 import { describeFailure } from './describeFailure';
 import { canFetchOlder, fetchUntilReached, goToOrOffer } from './unfetchedEvents';
 
@@ -43,7 +42,12 @@ function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
       : vscode.l10n.t('No failure below');
     const tab = context.activeExplorer();
     if (tab !== undefined) {
-      if (!selectFailure(tab, direction)) showStatusNote([`${absence}.`]);
+      // The explorer's table has client lines as well as events.
+      const failure = tab.findFailure(direction);
+      if (failure === undefined) return showStatusNote([`${absence}.`]);
+      const { line, number, count } = failure;
+      tab.reveal(line.id);
+      tellScreenReader(() => vscode.l10n.t('Failure {0} of {1}: {2}', number, count, line.label));
       return;
     }
     const reach = ({ events, at, offset, show }: ActiveLog): boolean => {
@@ -62,16 +66,6 @@ function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
     if (options?.wraps === true)
       await vscode.commands.executeCommand('workbench.action.focusActiveEditorGroup');
   };
-}
-
-/** Goes by the explorer's table, which has client lines as well as events. False if it has no such failure. */
-function selectFailure(tab: ExplorerTab, direction: 'next' | 'previous'): boolean {
-  const failure = tab.findFailure(direction);
-  if (failure === undefined) return false;
-  const { line, number, count } = failure;
-  tab.reveal(line.id);
-  tellScreenReader(() => vscode.l10n.t('Failure {0} of {1}: {2}', number, count, line.label));
-  return true;
 }
 
 /** Goes to the next or previous event shown for the key, user or session at the cursor. */
