@@ -186,7 +186,7 @@ describe('what a screen reader is told', () => {
     await at('.disclosure:has-text("12 times")').waitFor();
   });
 
-  it('draws the latest count a minute after the first that it held, and keeps the focus', async () => {
+  it('draws a newer count a minute after the first that it held, and keeps the focus', async () => {
     await focusLiveIncident('.disclosure');
     await at('body').evaluate(`{
       const [set, clear] = [setTimeout, clearTimeout];
