@@ -18,7 +18,7 @@ import {
   type TextCondition,
 } from '../search/search';
 import { hasWildcard, type TypedValue } from '../search/searchTokens';
-import type { TextTest } from '../text/wildcard';
+import { escapePattern, type TextTest } from '../text/wildcard';
 import { clientOutcome } from './lineRoles';
 import type { ClientLine } from './lines/clientLine';
 import type { ClientRows } from './clientRows';
@@ -189,7 +189,7 @@ function buildTextTest(
   wanted: string,
   fold: (text: string) => string,
 ): (row: number) => boolean {
-  const escaped = wanted.slice(0, 256).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const escaped = escapePattern(wanted.slice(0, 256));
   const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
   const answers = new Map<LinePattern, boolean | 'open'>();
   const answerOf = (pattern: LinePattern): boolean | 'open' => {

@@ -7,7 +7,7 @@ import { opcodeByCode } from '../reference/opcodes';
 import type { ShapeFacts } from '../scan/shape';
 import { normaliseOpcode, opcodeNames } from './opcodeInput';
 import { parseDecimal, parseHex } from '../syntax/values';
-import { wildcardTest, type TextTest } from '../text/wildcard';
+import { escapePattern, wildcardTest, type TextTest } from '../text/wildcard';
 import type { TermCondition, TextCondition } from './search';
 import { hasWildcard, type TypedValue } from './searchTokens';
 import { operationTexts, responseTexts } from './searchableTexts';
@@ -111,10 +111,6 @@ export function rawTextTest({ text, label }: TextCondition): TextTest {
     .replaceAll("'", "['‘’]");
   const pattern = new RegExp(source);
   return (raw) => pattern.test(raw);
-}
-
-function escapePattern(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
 /** Tests for a line with a whole value. The number after a name may be left out. */

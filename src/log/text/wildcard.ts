@@ -2,6 +2,11 @@
 
 export type TextTest = (text: string) => boolean;
 
+/** The source of a regular expression that matches just this text. */
+export function escapePattern(text: string): string {
+  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+}
+
 /**
  * Tests whether a text consists of these parts, in order, with anything between them: the parts of
  * `led*_app` are `led` and `_app`. Case counts. Takes time linear in the text, whatever the parts.

@@ -109,23 +109,14 @@ export async function readGroupSafety(
 
 /** Whether any part could not be read. */
 export function hasUnreadParts(safety: GroupSafety): boolean {
-  const {
-    settings,
-    streams,
-    deletions,
-    retentionChanges,
-    protectionChanges,
-    clusterCalls,
-    keyStore,
-  } = safety;
   const parts = [
-    settings,
-    streams,
-    deletions,
-    retentionChanges,
-    protectionChanges,
-    clusterCalls,
-    keyStore,
+    safety.settings,
+    safety.streams,
+    safety.deletions,
+    safety.retentionChanges,
+    safety.protectionChanges,
+    safety.clusterCalls,
+    safety.keyStore,
   ];
   return parts.some((part) => part?.unread !== undefined);
 }

@@ -2,9 +2,6 @@
 import { findClientMessage } from '../reference/messages';
 import { hasClientMark } from './looksLikeClientLog';
 
-/** The lines of one member of a JSON record, or of one cell of a CSV row. */
-export type MemberLines = readonly { readonly text: string }[];
-
 /** How a search engine marks what it has found, and colours whose escape character a shipper has spelt out or dropped. */
 const markup = /@\/?kibana-highlighted-field@|<\/?em>|(?:#033|\\033|\\x1b|\^\[)?\[\d[\d;]{0,32}m/g;
 /** The priority with which a raw syslog message begins. */
@@ -14,8 +11,8 @@ const className = /^[\w$]+(?:\.[\w$]+)+$|^\w+(?:Exception|Error)$/;
 /** In a record with more members, only equal lines are copies, so that time stays linear. */
 const maxCompared = 16;
 
-/** Finds the lines of a record that another of its members has too. Equal lines within one member are no copies. */
-export function findCopiedLines<Lines extends MemberLines>(
+/** Finds the lines of a record that another of its members or CSV cells has too. Equal lines within one are no copies. */
+export function findCopiedLines<Lines extends readonly { readonly text: string }[]>(
   members: readonly Lines[],
 ): ReadonlySet<Lines[number]> {
   const keys = members.map((lines) => lines.map(({ text }) => text.replace(markup, '').trim()));

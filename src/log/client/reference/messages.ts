@@ -1,5 +1,6 @@
 import { memoize } from '../../collections/maps';
 import { freezeRows } from '../../reference/table';
+import { escapePattern } from '../../text/wildcard';
 import { listSpellings } from './spellings';
 import { callMessages } from './callMessages';
 import type { ClientMessage } from './clientMessage';
@@ -51,10 +52,6 @@ function longest(parts: readonly string[]): string {
   return parts.reduce((one, other) => (other.length > one.length ? other : one));
 }
 
-function escaped(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
-}
-
 /** The longest fixed part of each wording. */
 export const messageClues = [...new Set(wordings.map(({ clue }) => clue))];
 
@@ -62,7 +59,7 @@ export const messageClues = [...new Set(wordings.map(({ clue }) => clue))];
 const anyClue = new RegExp(
   messageClues
     .toSorted((one, other) => other.length - one.length)
-    .map(escaped)
+    .map(escapePattern)
     .join('|'),
   'g',
 );
@@ -150,7 +147,7 @@ function buildFailurePattern(isShared: true | undefined): RegExp {
   return new RegExp(
     wordings
       .filter(({ message }) => message.tells === undefined && message.isShared === isShared)
-      .map(({ parts }) => parts.map(escaped).join('.{0,200}?'))
+      .map(({ parts }) => parts.map(escapePattern).join('.{0,200}?'))
       .join('|'),
   );
 }
