@@ -103,7 +103,7 @@ const pinShape =
 const colonName =
   /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;
 
-const namedCause = new RegExp(`:(?:${failureName})[.:)]?$`);
+const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\)`);
 
 /** Masks the password of each `user:password` from an offset on. */
 function maskPins(text: string, from: number): string {

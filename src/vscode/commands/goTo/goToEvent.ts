@@ -44,10 +44,11 @@ function createGoToFailure(direction: 'next' | 'previous'): CommandFactory {
     if (tab !== undefined) {
       // The explorer's table has client lines as well as events.
       const failure = tab.findFailure(direction);
-      if (failure === undefined) return showStatusNote([`${absence}.`]);
-      const { line, number, count } = failure;
-      tab.reveal(line.id);
-      tellScreenReader(() => vscode.l10n.t('Failure {0} of {1}: {2}', number, count, line.label));
+      if (failure !== undefined) {
+        const { line, number, count } = failure;
+        tab.reveal(line.id);
+        tellScreenReader(() => vscode.l10n.t('Failure {0} of {1}: {2}', number, count, line.label));
+      } else showStatusNote([`${absence}.`]);
       return;
     }
     const reach = ({ events, at, offset, show }: ActiveLog): boolean => {
