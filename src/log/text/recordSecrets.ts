@@ -9,15 +9,16 @@ export interface QuotedLine {
 }
 
 const word = /[^\s"]+/g;
+const lineBreak = /(?<!\*\r?)[\r\n]\s*/g;
 const nameEnd = /(?<=\w)" ?: +/g;
-const memberEnd = /(?<!\\)"[}\]]{0,16},(?="[^"]{1,64}":)/g;
+const memberEnd = /,(?="[^"]{1,64}":)/g;
 /** How many wrappers' escapes are read. A limit keeps the time linear. */
 const maxDepth = 4;
 
 /** Masks a JSON record. A word that is masked in one of its lines is masked in it too, although it may lack the clue. */
 export function maskRecord(saved: string, lines: readonly QuotedLine[]): string {
-  // Most masks need their clue on the same line.
-  const json = saved.replace(/[\r\n]\s*/g, '');
+  // Some masks need their clue on the line above, and others on the same line.
+  const json = (saved.includes('\n') ? maskSecrets(saved) : saved).replace(lineBreak, '');
   // A mask runs up to the next space, so there is one after each member and none within it.
   const spaced = json.replace(nameEnd, '":').replace(memberEnd, '$& ');
   const result = maskSecrets(spaced);

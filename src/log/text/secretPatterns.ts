@@ -221,7 +221,7 @@ export const secretPatterns = {
     String.raw`(?:\b|_)pin\s+(?:is\s+)?(?!(?:incorrect|invalid|locked|expired):|\w+:\S*\.[a-z]{1,3}:\d)(?=[^\s:]+:\S)`,
   ),
   quotedInProse: secretAfter(
-    String.raw`(?:\b|_(?=\w+\s+is:))(?:password|passphrase|pin|secret)\s+(?:is:?\s+)?(?=["'“][^\s,:}\]])`,
+    String.raw`(?:\b|_(?=\w{1,10}\s+is:))(?:password|passphrase|pin|secret)\s+(?:is:?\s+)?(?=["'“][^\s,:}\]])`,
   ),
   statedInProse: secretAfter(String.raw`\b${passwordWord}\s+is:?\s+(?!CKR_)${noWord}`),
   // A setting without `=`

@@ -19,8 +19,8 @@ const clues = [
   ...contextClues,
   // What `looksLikeClientLog` and `unwrapRecords` also look for, a CSV header, an audit event and a piece of a line.
   ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_', 'stdout P ', 'stderr P '],
-  // In JSON, a function of PKCS #11 and pino's numbers for an error.
-  ...['"C_', 'evel":50', 'evel":60', 'evel": 50', 'evel": 60'],
+  // In JSON, a function of PKCS #11 and the levels of an error that have none of `formClues`.
+  ...['"C_', 'el":50', 'el":60', 'el": 50', 'el": 60', ':"err"', ': "err"', '"ftl"', '"alert"'],
 ];
 
 const levels = [

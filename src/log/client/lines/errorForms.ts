@@ -144,8 +144,7 @@ export const textWithoutSource = memoizeByLine(({ message }) =>
 
 /** The form of an application's or a tool's line, if it is part of an error. */
 export const errorFormOf = memoizeByLine((line) =>
-  line.kind === 'other' &&
-  (clue.test(line.message) || clue.test(line.recordLevel?.replace(/^[56]0$/, 'error') ?? ''))
+  line.kind === 'other' && (clue.test(line.message) || isErrorLevel(line.recordLevel ?? ''))
     ? classifyText(textWithoutSource(line), line.recordLevel)
     : undefined,
 );

@@ -8,7 +8,7 @@ import { looksLikeClientLog } from './looksLikeClientLog';
 const memberPaths = {
   time: '@timestamp timestamp time ts @t asctime date datetime timeMillis epochSecond __REALTIME_TIMESTAMP',
   level:
-    'level levelname level_name lvl logLevel log_level severity severityText severity_text log.level @l @level',
+    'level levelname level_name lvl logLevel severity severityText severity_text log.level @l @level',
   /** Best first: the replicas of a pod have the same container name. */
   source:
     '@logStream logStream logStreamName container_id containerId docker_id dockerId pod pod_name podName container container_name containerName hostname _hostname',
@@ -48,7 +48,7 @@ const roles = new Map(
   ),
 );
 export const timeNames = memberPaths.time.replaceAll(' ', '|');
-export const levelNames = memberPaths.level.replaceAll(' ', '|');
+export const levelNames = memberPaths.level.replaceAll(' ', '|').replaceAll('.', '\\.');
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */
@@ -147,8 +147,8 @@ function findRole(name: string, outer: string, outerRole?: MemberRole): MemberRo
   const role = roles.get(name);
   if (outerRole === 'wrapper') return role;
   const byPath = outerRole && roles.get(`${outer.toLowerCase()}.${name}`);
-  // Only the record's own `name` is that of its logger.
-  const byName = name === 'name' && outerRole !== 'line' ? undefined : role;
+  // Only the record's own members of these names are its logger.
+  const byName = /^(?:name|target|channel)$/.test(name) && outerRole !== 'line' ? undefined : role;
   return byName ?? byPath ?? (outerRole === 'origin' ? outerRole : undefined);
 }
 

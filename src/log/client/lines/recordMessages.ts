@@ -38,10 +38,10 @@ export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
 function isShown(member: RecordMember, main: RecordMember | undefined): boolean {
   const { name, role, value, depth, isListed } = member;
   if (member === main || isAboutClient(member)) return true;
-  const isError = role === 'error' && !isListed;
+  const isError = role === 'error' && !isListed && (name !== 'reason' || depth < 2);
   // Without a message, any member may say what happened.
   if (main === undefined) return isError || isHsmSentence(value) || hasHeader(member);
-  if (isError) return depth <= main.depth + 1 && !/^\{|\\n./.test(value);
+  if (isError) return !/^\{|\\n./.test(value);
   return !isListed && depth <= main.depth && (role === 'line' || name === 'msg');
 }
 

@@ -267,7 +267,7 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
     return undefined;
   const records = isWhole ? addOrigin(splitMergedRecords(json.trim()), record) : unwrapJson(record);
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
-  const isLogged = findRecordLevel(record) && (findRecordTime(record) ?? findMainMessage(record));
+  const isLogged = findRecordTime(record) !== undefined && findRecordLevel(record) !== undefined;
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped && !isLogged)) return undefined;
   for (const one of records) {

@@ -70,6 +70,11 @@ describe('the verdict on a JSON record', () => {
       time,
       event: { LogLevel: 'Error', Message: 'No luck', Category: 'Shop.Hsm' },
     },
+    'its level is err': { ...error, level: 'err', msg: 'C_Sign returned 48' },
+    'the cause of its error names a function': {
+      ...error,
+      err: { cause: { error: 'C_Sign returned 48' } },
+    },
     'its level is alert': { ...error, level: 'alert', msg: 'HSM is gone' },
     'its level is that of Vault': { time, '@level': 'error', '@message': 'HSM pool exhausted' },
     'a shipper has added another level': {
@@ -105,6 +110,7 @@ describe('the verdict on a JSON record', () => {
       err: { headers: { Authorization: 'Bearer eyJhHSMx9' } },
     },
     'a path has the letters': { ...error, req: { url: '/v1/hsm/keys' } },
+    'a request’s target has the letters': { ...error, http: { target: '/v1/hsm/keys' } },
     'a bucket and a thread have the letters': { ...error, bucket: 'my-hsm', thread: 'hsm-pool-2' },
     'its host is named so': { ...error, hostname: 'cloudhsm01', host: { name: 'cloudhsm01' } },
     'its service is named so': { ...error, service: 'cloudhsm', tags: ['hsm', 'prod'] },
@@ -161,6 +167,12 @@ describe('the text that is shown of a JSON record', () => {
     });
   }
 
+  it('is every line of the client’s configuration among text', () => {
+    const logging = { log_file: '/opt/cloudhsm/run/cloudhsm-pkcs11.log', log_level: 'error' };
+    const text = `$ cat cloudhsm-pkcs11.cfg\n${indent({ logging })}`;
+    assert.deepEqual(read(text).texts, text.split('\n'));
+  });
+
   it('is the whole line if that is JSON but no record, and nothing inside a document', () => {
     const other = { slot: 1, label: 'orders' };
     assert.deepEqual(read(jsonLayouts.lines([failed, other])).texts, [
@@ -172,6 +184,23 @@ describe('the text that is shown of a JSON record', () => {
 });
 
 describe('the whole text of a JSON record', () => {
+  it('goes on after a masked value without quotes', () => {
+    for (const text of wrap({ ...failed, pin: 1234, id: 'r-81' }))
+      assert.match(atOnce(indexClientLog(text)).recordText(0)!, /"pin": ?\*{4}.*r-81/s, text);
+  });
+
+  it('hides a private key in an indented list', () => {
+    const key = [
+      '-----BEGIN PRIVATE KEY-----',
+      'MIIEvQIBADANBgkqhkiG9w0BAQEFAASC',
+      '-----END PRIVATE KEY-----',
+    ];
+    assert.doesNotMatch(
+      atOnce(indexClientLog(indent([{ ...failed, key }]))).recordText(0)!,
+      /MIIE/,
+    );
+  });
+
   it('hides a password whose clue is in another string', () => {
     for (const members of [
       { cmd: ['loginHSM', 'CO', 'admin', 'hunter2'] },
@@ -455,12 +484,6 @@ describe('a JSON record with its own time and level', () => {
       assert.deepEqual([texts, first?.line.timeMs], [[message], timeMs]);
     });
   }
-
-  it('needs no time after a prefix if it has a message', () => {
-    assert.deepEqual(read('signer app {"level":"info","msg":"Signed","sid":"a"}').texts, [
-      'Signed',
-    ]);
-  });
 
   it('stays a part of a line that has a level or an error itself', () => {
     for (const prefix of ['INFO Received', 'cannot send']) {
