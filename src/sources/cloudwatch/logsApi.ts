@@ -13,8 +13,8 @@ import {
   sendSdkCommand,
   type ClientOptions,
   buildClientSettings,
-  rejectEmptyResponses,
 } from './calls/clientSettings';
+import { rejectEmptyResponses } from './calls/emptyResponses';
 import { observeRequests } from './calls/requestObservers';
 import { resolveLiveTailConnection, type ServiceConnection } from './calls/serviceConnection';
 

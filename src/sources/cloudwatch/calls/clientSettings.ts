@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import type { AwsCredentialIdentityProvider, MetadataBearer, MiddlewareStack } from '@smithy/types';
+import type { AwsCredentialIdentityProvider } from '@smithy/types';
 import { getOrAdd } from '../../../log/collections/maps';
 import { MfaSessions } from '../credentials/mfaSessions';
 import type { ProxyChoice } from './proxyChoice';
@@ -142,22 +142,4 @@ function createDirectAgents(ca: string[] | undefined): object {
     httpAgent: new http.Agent(sharedAgentOptions),
     httpsAgent: new https.Agent({ ...sharedAgentOptions, ca }),
   };
-}
-
-/**
- * Rejects responses with no members. AWS includes its lists even when they are empty, and a blank
- * response from a proxy or captive portal would look like an account without logs.
- */
-export function rejectEmptyResponses<Input extends object, Output extends MetadataBearer>(
-  stack: MiddlewareStack<Input, Output>,
-): void {
-  stack.add(
-    (next) => async (args) => {
-      const result = await next(args);
-      const { $metadata, ...content } = result.output;
-      if (Object.values(content).some((member) => member !== undefined)) return result;
-      throw Object.assign(new SyntaxError('The answer is empty.'), { $metadata });
-    },
-    { step: 'initialize', priority: 'high', name: 'emptyAnswersRefused' },
-  );
 }

@@ -1,11 +1,7 @@
 import type { Cluster } from '@aws-sdk/client-cloudhsm-v2';
 import type { ClusterFacts } from '../../model/healthSource';
-import {
-  bindSdkCommand,
-  type ClientOptions,
-  buildClientSettings,
-  rejectEmptyResponses,
-} from '../calls/clientSettings';
+import { bindSdkCommand, type ClientOptions, buildClientSettings } from '../calls/clientSettings';
+import { rejectEmptyResponses } from '../calls/emptyResponses';
 import { observeRequests } from '../calls/requestObservers';
 import type { ServiceConnection } from '../calls/serviceConnection';
 

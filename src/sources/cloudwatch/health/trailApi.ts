@@ -1,9 +1,5 @@
-import {
-  bindSdkCommand,
-  type ClientOptions,
-  buildClientSettings,
-  rejectEmptyResponses,
-} from '../calls/clientSettings';
+import { bindSdkCommand, type ClientOptions, buildClientSettings } from '../calls/clientSettings';
+import { rejectEmptyResponses } from '../calls/emptyResponses';
 import { observeRequests } from '../calls/requestObservers';
 import type { ServiceConnection } from '../calls/serviceConnection';
 
