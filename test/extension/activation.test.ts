@@ -10,6 +10,16 @@ interface Manifest {
   readonly contributes: { readonly commands: readonly { readonly command: string }[] };
 }
 
+const similarNames = '{ "CN_NORTH_1": "a CN_LOGIN is a CN_MGMT_CMD", "Time": 1 }';
+const unrelatedFiles = {
+  'settings.json': '{ "cloudhsm.inlayHints": "off" }',
+  'package.json': '{ "dependencies": { "@aws-sdk/client-cloudhsm-v2": "^3", "pkcs11js": "^2" } }',
+  'policy.json': '{ "Action": "cloudhsm:*", "Resource": "arn:aws:cloudhsm:*:111122223333:*" }',
+  'a.json': similarNames,
+  'a.csv': similarNames,
+  'a.md': similarNames,
+};
+
 describe('the extension', () => {
   it('activates', async function () {
     this.slow(0); // the time is always printed
@@ -18,11 +28,8 @@ describe('the extension', () => {
 
   it('does not load the AWS SDK, the sample or the decoder on activation or for unrelated files', async () => {
     const dist = path.join((await activateExtension()).extensionPath, 'dist');
-    for (const name of ['a.json', 'a.csv', 'a.md']) {
-      const { uri } = await writeAndOpen(
-        `others/${name}`,
-        '{ "CN_NORTH_1": "a CN_LOGIN is a CN_MGMT_CMD", "Time": 1 }',
-      );
+    for (const [name, text] of Object.entries(unrelatedFiles)) {
+      const { uri } = await writeAndOpen(`others/${name}`, text);
       await vscode.commands.executeCommand(
         'vscode.executeHoverProvider',
         uri,
@@ -34,7 +41,7 @@ describe('the extension', () => {
       .map((file) => path.basename(file));
     assert.ok(loaded.includes('extension.js'), loaded.join());
     for (const lazyBundle of ['aws-logs.js', 'sample.js', 'language.js', 'shared.js']) {
-      assert.ok(!loaded.includes(lazyBundle), lazyBundle);
+      assert.ok(!loaded.includes(lazyBundle), `${lazyBundle} is among ${loaded.join()}`);
     }
   });
 

@@ -23,6 +23,9 @@ const rawClue = /^[^]{0,4096}?(?:Opcode|op_code)/;
 const clientClue =
   /[Cc]loud[Hh][Ss][Mm]|HSM|Hsm|\] ThreadId\(|liquidSecurity|LIQUIDSECURITY|Cfm[23]|CKR_|[Cc]avium|pkcs11|PKCS ?#?11|kmsuser|CustomKeyStore|-coverage"|_mgmt_util|Node id \d/;
 
+/** Settings, policies and manifests mention CloudHSM too, but only a log has times, levels, messages or error codes. */
+const recordClue = /\d\d:\d\d:\d\d|\d{13}|"(?:level|msg|message|error_code)\\?"/;
+
 /** Stores the files whose language the user chose, newest last. VS Code restores that with the tab. */
 const chosenKey = 'chosenLanguages';
 const maxChosen = 200;
@@ -116,7 +119,8 @@ export class LanguageDetection implements vscode.Disposable {
     const text = document.getText(rangeBetween(document, 0, length));
     const mayBeLog = mayChange && (rawClue.test(text) || clientClue.test(text));
     const hasClue = hasEventClue(text);
-    const mayBeJsonLog = jsonName.test(document.uri.path) && clientClue.test(text);
+    const mayBeJsonLog =
+      jsonName.test(document.uri.path) && clientClue.test(text) && recordClue.test(text);
     if (!(mayBeLog || hasClue || mayBeJsonLog) || !this.host.enabled.valueFor(document.uri)) return;
     const language =
       mayBeLog && !isAssociated(document) ? await detectLanguage(document, text) : undefined;
