@@ -119,12 +119,13 @@ export async function isClientLog(
 /** The last resort, for records with times only: the reader sees through every wrapping, but would find failures in prose too. */
 async function hasFailure(opened: OpenedLog): Promise<boolean> {
   const failures = new ClientFailures();
+  const hasTimed = (): boolean => failures.all.some(({ last }) => last.timeMs !== undefined);
   try {
     for await (const piece of streamClientLog(opened).pieces([])) {
       failures.addPiece(piece);
-      if (!failures.isEmpty) break;
+      if (!failures.isEmpty && hasTimed()) return true;
     }
-    return failures.all.some(({ last }) => last.timeMs !== undefined);
+    return hasTimed();
   } finally {
     await opened.close();
   }

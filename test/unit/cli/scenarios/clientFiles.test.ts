@@ -255,6 +255,16 @@ describe('a file whose only failure is spread over the members of a record', () 
     }
   });
 
+  it('is a client log if failures without a time come long before it', async () => {
+    const ship = (inner: object, time?: Date): string =>
+      `${JSON.stringify({ log: JSON.stringify(inner), time })}\n`;
+    const a =
+      ship({ level: 'error', msg: 'No key', logger: 'hsm' }).repeat(3) +
+      ship({ ...record, level: 'info', msg: 'Signed' }, new Date(timeMs)).repeat(20_000) +
+      ship(record, new Date(timeMs));
+    assert.match((await runCommand(['summary', 'a'], { a })).stdout, /No route/);
+  });
+
   it('is no client log without that failure, or if the failure has no time', async () => {
     const prose = 'Once signing has failed on the HSM we restart it.\nThat takes a minute.\n';
     const untimed = JSON.stringify(
