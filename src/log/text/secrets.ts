@@ -91,7 +91,7 @@ function maskInContext(line: string, above: string, patterns = secrets): string 
 }
 
 /** A PKCS #11 library, or the label of CloudHSM's token. */
-const library =
+export const library =
   /(?:pkcs11|hsm)[\w-]{0,32}\.(?:so|dll|dylib)\b|pkcs ?#?11 (?:lib|module|token)|(?<![\w/.-]|::)(?:hsm1|cavium)(?![\w/.:-])/i;
 /**
  * `user:password`, with seven characters or more. Not a named field, an address, a path, a version,
@@ -106,7 +106,7 @@ const colonName =
 const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\)`);
 
 /** Masks the password of each `user:password` from an offset on. */
-function maskPins(text: string, from: number): string {
+export function maskPins(text: string, from: number): string {
   return text.replace(pinShape, (found: string, user: string, at: number) => {
     const isName = found.includes(':', user.length) && colonName.test(found);
     return at < from || isName || namedCause.test(found) ? found : user + mask;

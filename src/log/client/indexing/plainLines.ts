@@ -23,18 +23,8 @@ const clues = [
   ...['"C_', 'el":50', 'el":60', 'el": 50', 'el": 60', ':"err"', ': "err"', '"ftl"', '"alert"'],
 ];
 
-const levels = [
-  'warn',
-  'wrn]',
-  'erro',
-  'err]',
-  'ftl]',
-  'fatal',
-  'severe',
-  'crit',
-  'emerg',
-  'panic',
-];
+const errorLevels = ['erro', 'err]', 'ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'];
+const levels = ['warn', 'wrn]', ...errorLevels];
 const traceClues = ['at ', '.go:', ':in ', 'traceback ', 'raise ', 'throw ', '--- End'];
 
 /**

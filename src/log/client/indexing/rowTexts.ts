@@ -2,7 +2,7 @@ import { maskRecord, type QuotedLine } from '../../text/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { clientOutcome } from '../lineRoles';
 import type { ClientLine } from '../lines/clientLine';
-import { decodeRecord } from '../lines/decodeClientLine';
+import { decodeRecord, maskPrinted } from '../lines/decodeClientLine';
 import type { PrecedingContext } from '../lines/lineContext';
 import {
   detectJsonLayout,
@@ -111,7 +111,7 @@ export class ClientRowTexts {
   /** As printed, but without wrapper, colours and passwords. */
   text(row: number, pattern?: { readonly isBare: boolean }): string {
     if (pattern?.isBare === true) return maskSecrets(this.wholeLine(row));
-    const text = maskSecrets(this.record(row).text, this.contexts.get(row)?.above);
+    const text = maskPrinted(this.record(row), this.contexts.get(row)?.above);
     return this.continuation(row) === '' ? text : `${text.trimEnd()} ${this.line(row).message}`;
   }
 

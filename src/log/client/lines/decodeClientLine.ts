@@ -3,7 +3,7 @@ import { findClientMessage } from '../reference/messages';
 import { answerText, isFailedAnswer } from './cliAnswers';
 import type { JsonLayout } from './fileHead';
 import type { PrecedingContext } from './lineContext';
-import { maskSecrets } from '../../text/secrets';
+import { maskPins, maskSecrets } from '../../text/secrets';
 import { parseClientLine } from './lineForms';
 import { judgeLine, type PrintedRecord } from './recordVerdict';
 import { unwrapRecords } from './wrappedRecords';
@@ -32,17 +32,22 @@ export function mayContinue(line: string): boolean {
   return line.includes('liquidSecurity') && decodeClientLines(line, 'message').at(-1)?.lines === 2;
 }
 
+export function maskPrinted({ text, isBesideLibrary }: PrintedRecord, above?: string): string {
+  return maskSecrets(isBesideLibrary === true ? maskPins(text, 0) : text, above);
+}
+
 /** Decodes one of the records that `unwrapRecords` finds. */
 export function decodeRecord(
-  { text, level, isAboutHsm = false }: PrintedRecord,
+  record: PrintedRecord,
   next: string,
   context?: PrecedingContext,
 ): ClientLine {
+  const { text, level } = record;
   // Mask passwords first, so that nothing built from a `ClientLine` can show one.
-  const plain = maskSecrets(text, context?.above);
+  const plain = maskPrinted(record, context?.above);
   const own = parseClientLine(plain, next === '' ? undefined : continuation(next));
   // A mask may take the word that makes it a failure.
-  isAboutHsm ||= plain !== text && judgeLine({ text, level })?.is === 'failure';
+  const isAboutHsm = record.isAboutHsm || (plain !== text && judgeLine(record)?.is === 'failure');
   const line =
     level === undefined && !isAboutHsm ? own : { ...own, recordLevel: level, isAboutHsm };
   const hint = context?.listed ?? (plain === text ? undefined : findClientMessage(text)?.name);

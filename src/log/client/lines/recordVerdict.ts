@@ -21,6 +21,8 @@ export interface PrintedRecord {
   level?: string | undefined;
   /** Whether it is an error whose record names the HSM in another member. */
   isAboutHsm?: boolean | undefined;
+  /** Whether its record names a PKCS #11 library, which makes `user:password` a secret in each member. */
+  isBesideLibrary?: boolean | undefined;
   /** The part of its record that it begins. A message and an error report one failure, but two messages do not. */
   part?: 'message' | 'error' | undefined;
 }

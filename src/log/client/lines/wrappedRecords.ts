@@ -4,6 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { countLines } from '../../text/countLines';
+import { library } from '../../text/secrets';
 import { findCopiedLines } from './copiedLines';
 import { isErrorText, mayReportError } from './errorForms';
 import { isLogRecord, type JsonLayout } from './fileHead';
@@ -173,9 +174,11 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
   if (isLogged && nested.length > 0) own = own.concat(nested.shift() ?? []).sort(byStart);
   if (own.length + nested.length === 0 && !isShipped) own = createPlaceholder(record, level);
   markFailure(record, own);
+  const hasLibrary = !isStored && library.test(record.text);
   for (const one of addOrigin(own, record)) {
     one.isSibling ||= one.start !== own[0]?.start;
     if (!isStored) one.searched = record.text;
+    one.isBesideLibrary ||= hasLibrary;
   }
   if (nested.length === 0) return own;
   const time = findRecordTime(record);

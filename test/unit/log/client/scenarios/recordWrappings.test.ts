@@ -123,3 +123,33 @@ describe('a generated JSON record', () => {
     );
   });
 });
+
+describe('a record that names a PKCS #11 library beside its message', () => {
+  const record = {
+    level: 'error',
+    time: iso(startMs),
+    msg: 'cannot open as app:hunter22',
+    error: 'ops:hunter33 was refused',
+    lib: '/opt/cloudhsm/lib/libcloudhsm_pkcs11.so',
+  };
+
+  it('shows no password of a user in any wrapping, and is still a failure', () => {
+    for (const [name, wrap] of Object.entries(recordWrappings)) {
+      const { log, rows, shown } = read(wrap([{ timeMs: startMs, record }]));
+      const texts = rows.map((row) => [log.line(row).message, log.searchedText(row)]);
+      assert.match(JSON.stringify(shown.rows), /cannot open as app:\*{4}/, name);
+      assert.doesNotMatch(JSON.stringify([shown, texts]), /hunter/, name);
+      assert.equal(shown.failures.length, 1, name);
+    }
+  });
+
+  it('shows none in a long log either, where records of one form are not decoded again', () => {
+    const all = Array.from({ length: 300 }, (_, at) => ({
+      timeMs: startMs + at,
+      record: { ...record, level: 'info', error: undefined, msg: `open as app:hunter${100 + at}` },
+    }));
+    const { log, rows, shown } = read(recordWrappings['JSON lines'](all));
+    assert.equal(rows.length, all.length);
+    assert.doesNotMatch(JSON.stringify([shown, rows.map((row) => log.line(row))]), /hunter/);
+  });
+});
