@@ -118,11 +118,9 @@ export function* groupEventsByKind(
       counts[number] = count + 1;
     }
   };
-  let row = 0;
-  for (const { piece, rows } of table.parts()) {
+  for (const { piece, rows, first } of table.parts()) {
     yield;
-    add(piece, rows, row);
-    row += rows;
+    add(piece, rows, first);
   }
   const all = new Map<number, CheckedKind>();
   for (const { facts, first } of known.values()) {

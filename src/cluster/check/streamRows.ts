@@ -191,11 +191,9 @@ export function* groupRowsByStream(
       boot.add(row, sequence ?? 0, times[at] ?? NaN);
     }
   };
-  let row = 0;
-  for (const { piece, rows } of table.parts()) {
+  for (const { piece, rows, first } of table.parts()) {
     yield;
-    add(piece, rows, row);
-    row += rows;
+    add(piece, rows, first);
   }
   return Array.from(streams, ([name, gathered]) => gathered.build(name));
 }

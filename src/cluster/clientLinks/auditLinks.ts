@@ -183,8 +183,7 @@ export class AuditLinks {
 /** The logins that an HSM refused. */
 export function findRefusedLoginRows(table: EventTable): readonly number[] {
   const rows: number[] = [];
-  let first = 0;
-  for (const { piece, rows: count } of table.parts()) {
+  for (const { piece, rows: count, first } of table.parts()) {
     const shapes = piece.shapes.subarray(0, count);
     for (const { shape, at: from } of tallyOf(piece, count).kinds) {
       if (shape.facts.ended !== OutcomeCode.failure || shape.facts.opcode !== 'CN_LOGIN') continue;
@@ -192,7 +191,6 @@ export function findRefusedLoginRows(table: EventTable): readonly number[] {
         if (!Number.isNaN(piece.times[at])) rows.push(first + at);
       }
     }
-    first += count;
   }
   return rows.sort((one, other) => one - other);
 }

@@ -59,9 +59,8 @@ const timeLineLength = 128;
  */
 function hasColouredEvent({ content, table }: AuditLog): boolean {
   const seen = new Map<unknown, Set<number>>();
-  let first = 0;
   let examined = 0;
-  for (const { piece, rows } of table.parts()) {
+  for (const { piece, rows, first } of table.parts()) {
     const kinds = getOrAdd(seen, piece.vocabulary, () => new Set<number>());
     const { shapes, reboots, times } = piece;
     for (let at = 0; at < rows; at++) {
@@ -75,7 +74,6 @@ function hasColouredEvent({ content, table }: AuditLog): boolean {
       const text = content.slice(from, end + nameContextLength);
       if (findToolColours(text, start - from, end - from) !== undefined) return true;
     }
-    first += rows;
   }
   return false;
 }

@@ -71,10 +71,11 @@ export class EventTable {
       this.add(offset === 0 && line === 0 ? piece : TablePiece.moved(piece, offset, line), rows);
   }
 
-  /** The pieces, each with the number of its rows that belong to this table. */
-  *parts(): Generator<TablePart, void, undefined> {
+  /** The pieces, each with the number of its rows that belong to this table, and the table's row at which it starts. */
+  *parts(): Generator<TablePart & { readonly first: number }, void, undefined> {
     for (const [index, piece] of this.pieces.entries()) {
-      yield { piece, rows: (this.firsts[index + 1] ?? 0) - (this.firsts[index] ?? 0) };
+      const first = this.firsts[index] ?? 0;
+      yield { piece, rows: (this.firsts[index + 1] ?? 0) - first, first };
     }
   }
 

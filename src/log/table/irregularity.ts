@@ -73,8 +73,7 @@ function cachedIrregularity(shape: Shape): Irregularity | null {
 export function* findIrregularEvents(
   table: EventTable,
 ): Generator<{ readonly row: number; readonly doubt: Irregularity }, void, undefined> {
-  let first = 0;
-  for (const { piece, rows } of table.parts()) {
+  for (const { piece, rows, first } of table.parts()) {
     const { garbledNames } = piece.vocabulary;
     const hasAny =
       garbledNames.size > 0 ||
@@ -93,7 +92,6 @@ export function* findIrregularEvents(
       )
         yield { row: first + at, doubt: 'lost-letters' };
     }
-    first += rows;
   }
 }
 

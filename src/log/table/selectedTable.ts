@@ -7,13 +7,11 @@ import { EventTable } from './eventTable';
  */
 export function selectTableRows(table: EventTable, rows: Uint32Array): EventTable {
   const selected = new EventTable();
-  let first = 0;
   let next = 0;
-  for (const { piece, rows: ofPiece } of table.parts()) {
+  for (const { piece, rows: ofPiece, first } of table.parts()) {
     const from = next;
     while ((rows[next] ?? Infinity) < first + ofPiece) next++;
     if (next > from) selected.add(selectPieceRows(piece, rows.subarray(from, next), first));
-    first += ofPiece;
   }
   return selected;
 }

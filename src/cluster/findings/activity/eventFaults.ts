@@ -83,8 +83,7 @@ function* scanLog(
   /** Has an entry for every shape that is a command, also if it has no defect. */
   const defects = new Map<Shape, Defect | undefined>();
   const { table } = log;
-  let first = 0;
-  for (const { piece, rows } of table.parts()) {
+  for (const { piece, rows, first } of table.parts()) {
     const { kinds, times } = tallyOf(piece, rows);
     for (const { shape } of kinds)
       if (!defects.has(shape) && isCommand(shape.facts))
@@ -101,7 +100,6 @@ function* scanLog(
       const event = toEventRef(logIndex, row);
       add({ ...defect, hsm: hsmOfRow(log, row), opcode, event, timeUsecs: time || undefined });
     }
-    first += rows;
     yield;
   }
 }

@@ -20,8 +20,7 @@ const samplingInterval = 64;
 const leadingSamples = 16;
 
 export function* sampleEvents(table: EventTable): Iterable<SampledEvent> {
-  let first = 0;
-  for (const { piece, rows } of table.parts()) {
+  for (const { piece, rows, first } of table.parts()) {
     const samples = new Map<number, number[]>();
     for (let at = 0; at < rows; at++) {
       const key = (piece.reboots[at] ?? 0) * 256 + partitionOf(piece.sessions[at] ?? 0);
@@ -41,7 +40,6 @@ export function* sampleEvents(table: EventTable): Iterable<SampledEvent> {
       const isEndMarker = table.opcode(row) === 'END_MARKER_OPCODE';
       yield { stream: table.stream(row), boot, sequence, partition, timeUsecs, isEndMarker };
     }
-    first += rows;
   }
 }
 
