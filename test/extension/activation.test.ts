@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import * as vscode from 'vscode';
 import { commandHandlers } from '../../src/vscode/commands/commandTable';
 import { projectRoot } from '../host/projectPaths';
+import { testSettings } from '../host/quietSettings';
 import { activateExtension, writeAndOpen } from './openDocuments';
 
 interface Manifest {
@@ -12,7 +13,7 @@ interface Manifest {
 
 const similarNames = '{ "CN_NORTH_1": "a CN_LOGIN is a CN_MGMT_CMD", "Time": 1 }';
 const unrelatedFiles = {
-  'settings.json': '{ "cloudhsm.inlayHints": "off" }',
+  'settings.json': JSON.stringify({ ...testSettings, 'cloudhsm.detectLogFiles': true }),
   'package.json': '{ "dependencies": { "@aws-sdk/client-cloudhsm-v2": "^3", "pkcs11js": "^2" } }',
   'policy.json': '{ "Action": "cloudhsm:*", "Resource": "arn:aws:cloudhsm:*:111122223333:*" }',
   'a.json': similarNames,

@@ -23,8 +23,9 @@ const rawClue = /^[^]{0,4096}?(?:Opcode|op_code)/;
 const clientClue =
   /[Cc]loud[Hh][Ss][Mm]|HSM|Hsm|\] ThreadId\(|liquidSecurity|LIQUIDSECURITY|Cfm[23]|CKR_|[Cc]avium|pkcs11|PKCS ?#?11|kmsuser|CustomKeyStore|-coverage"|_mgmt_util|Node id \d/;
 
-/** Settings, policies and manifests mention CloudHSM too, but only a log has times, levels, messages or error codes. */
-const recordClue = /\d\d:\d\d:\d\d|\d{13}|"(?:level|msg|message|error_code)\\?"/;
+/** Settings, policies and manifests mention CloudHSM too, but rarely have a time, a level, a message or an error code. */
+const recordClue =
+  /\d\d:\d\d:\d\d|\b1\d{9}(?:\d{3})*\b|"(?:log|msg|error_code|@?\w{0,16}(?:level|message))\\?"|CKR_/i;
 
 /** Stores the files whose language the user chose, newest last. VS Code restores that with the tab. */
 const chosenKey = 'chosenLanguages';

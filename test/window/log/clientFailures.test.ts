@@ -31,6 +31,7 @@ describe('the failures of a client that logs JSON', () => {
       'lines.json': jsonLines,
       'array.json': JSON.stringify(records, undefined, 2),
       'app.log': jsonLines,
+      'untimed.json': JSON.stringify({ LogLevel: 'Error', Message: records[1]?.error }),
       'stack.json': JSON.stringify({ service: 'cloudhsm', level: 'error', msg: 'HSM is slow' }),
       'users.json': JSON.stringify({ error_code: 0, data: { users: [user] } }, undefined, 2),
       'last.jsonl': jsonLines.split('\n', 2).join('\n'),
@@ -53,6 +54,7 @@ describe('the failures of a client that logs JSON', () => {
     ['app.jsonl', 'JSON Lines'],
     ['lines.json', 'JSON'],
     ['array.json', 'JSON'],
+    ['untimed.json', 'JSON'],
   ] as const) {
     it(`open with the button of ${file}, which stays ${language}`, async () => {
       await open(file);
