@@ -123,6 +123,7 @@ async function hasFailure(opened: OpenedLog): Promise<boolean> {
   try {
     for await (const piece of streamClientLog(opened).pieces([])) {
       failures.addPiece(piece);
+      // `all` ends the error that is being read, so it is asked only once there is a failure.
       if (!failures.isEmpty && hasTimed()) return true;
     }
     return hasTimed();
