@@ -1,9 +1,14 @@
 import { mask, maskQuotedStrings } from './quotedSecrets';
-import { maskSecrets } from './secrets';
+import { maskPins, maskSecrets } from './secrets';
+
+export interface UnmaskedLine {
+  text: string;
+  /** Whether its record names a PKCS #11 library, which makes `user:password` a secret in each member. */
+  isBesideLibrary?: boolean | undefined;
+}
 
 /** A line that a JSON record has in one of its strings. */
-export interface QuotedLine {
-  readonly text: string;
+export interface QuotedLine extends UnmaskedLine {
   /** The `nextMaskContext` of the line above it, which may be in another record. */
   readonly above: string | undefined;
 }
@@ -27,11 +32,16 @@ export function maskRecord(saved: string, lines: readonly QuotedLine[]): string 
   return hidden.size === 0 ? masked : maskWords(masked, hidden, 0);
 }
 
-function findMaskedWords({ text, above }: QuotedLine): readonly string[] {
-  const masked = maskSecrets(text, above);
-  if (masked === text) return [];
+export function maskRecordLine({ text, isBesideLibrary }: UnmaskedLine, above?: string): string {
+  const from = isBesideLibrary === true ? 0 : -1;
+  return maskPins(maskSecrets(maskPins(text, from, '@'), above), from);
+}
+
+function findMaskedWords(line: QuotedLine): readonly string[] {
+  const masked = maskRecordLine(line, line.above);
+  if (masked === line.text) return [];
   const kept = new Set(masked.match(word));
-  return text.match(word)?.filter((one) => !kept.has(one)) ?? [];
+  return line.text.match(word)?.filter((one) => !kept.has(one)) ?? [];
 }
 
 function maskWords(text: string, hidden: ReadonlySet<string>, depth: number): string {

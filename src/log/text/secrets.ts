@@ -105,21 +105,26 @@ const colonName =
 
 const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\)`);
 
-/** Masks the password of each `user:password` from an offset on. */
-export function maskPins(text: string, from: number): string {
+/**
+ * Masks the password of each `user:password` from an offset on. This comes after the other masks, whose clue it could
+ * take, as in `env:HSM_PASSWORD …`. Only those with the `mark` `@` come first, or they would be masked only up to it.
+ */
+export function maskPins(text: string, from: number, mark = ''): string {
+  if (from < 0) return text;
   return text.replace(pinShape, (found: string, user: string, at: number) => {
     const isName = found.includes(':', user.length) && colonName.test(found);
-    return at < from || isName || namedCause.test(found) ? found : user + mask;
+    const isKept = at < from || !found.includes(mark) || isName || namedCause.test(found);
+    return isKept ? found : user + mask;
   });
 }
 
 function maskLine(text: string, patterns = secrets): string {
-  const from = library.test(text) ? 0 : text.search(/(?<![a-z])credentials?\b/i);
-  const line = from < 0 ? text : maskPins(text, from);
-  if (!clue.test(line)) return line;
-  let result = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${mask}`) : line;
-  for (const pattern of patterns) result = maskMatches(result, pattern);
-  return result;
+  const hasLibrary = library.test(text);
+  const findPins = (line: string) => (hasLibrary ? 0 : line.search(/(?<![a-z])credentials?\b/i));
+  let result = maskPins(text, findPins(text), '@');
+  if (/loginHSM|pkpspeed/.test(result)) result = result.replace(loginOption, `$1${mask}`);
+  if (clue.test(result)) for (const pattern of patterns) result = maskMatches(result, pattern);
+  return maskPins(result, findPins(result));
 }
 
 function maskMatches(line: string, pattern: RegExp): string {

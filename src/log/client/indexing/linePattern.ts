@@ -1,11 +1,7 @@
+import { maskRecordLine } from '../../text/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import type { ClientLine } from '../lines/clientLine';
-import {
-  decodeClientLine,
-  decodeRecord,
-  maskPrinted,
-  mayContinue,
-} from '../lines/decodeClientLine';
+import { decodeClientLine, decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { explanationOf, reportsFailure } from '../lines/describeClientLine';
 import { errorFormOf, beginsError, namesHsm } from '../lines/errorForms';
 import { isContextual } from '../lines/lineContext';
@@ -127,7 +123,7 @@ export function learnLinePattern(
 function findLearnableRecord(line: string, layout: JsonLayout): WrappedRecord | undefined {
   const [record, other] = unwrapRecords(line, layout);
   if (record === undefined || other !== undefined || record.hasCopy === true) return undefined;
-  if (maskPrinted(record) !== record.text || mayContinue(line)) return undefined;
+  if (maskRecordLine(record) !== record.text || mayContinue(line)) return undefined;
   return isContextual(record.text) || isLineFragment(line) ? undefined : record;
 }
 

@@ -1,8 +1,8 @@
-import { maskRecord, type QuotedLine } from '../../text/recordSecrets';
+import { maskRecord, maskRecordLine, type QuotedLine } from '../../text/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { clientOutcome } from '../lineRoles';
 import type { ClientLine } from '../lines/clientLine';
-import { decodeRecord, maskPrinted } from '../lines/decodeClientLine';
+import { decodeRecord } from '../lines/decodeClientLine';
 import type { PrecedingContext } from '../lines/lineContext';
 import {
   detectJsonLayout,
@@ -111,7 +111,7 @@ export class ClientRowTexts {
   /** As printed, but without wrapper, colours and passwords. */
   text(row: number, pattern?: { readonly isBare: boolean }): string {
     if (pattern?.isBare === true) return maskSecrets(this.wholeLine(row));
-    const text = maskPrinted(this.record(row), this.contexts.get(row)?.above);
+    const text = maskRecordLine(this.record(row), this.contexts.get(row)?.above);
     return this.continuation(row) === '' ? text : `${text.trimEnd()} ${this.line(row).message}`;
   }
 
@@ -135,7 +135,7 @@ export class ClientRowTexts {
     while (this.records[part - 1]?.searched === searched) part--;
     const lines: QuotedLine[] = [];
     for (let line; (line = this.records[part]) && line.searched === searched; part++)
-      lines.push({ text: line.text, above: this.contexts.get(row + part - own)?.above });
+      lines.push({ ...line, above: this.contexts.get(row + part - own)?.above });
     return (this.masked = { record: searched, text: maskRecord(searched, lines) }).text;
   }
 

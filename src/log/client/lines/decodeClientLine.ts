@@ -3,7 +3,7 @@ import { findClientMessage } from '../reference/messages';
 import { answerText, isFailedAnswer } from './cliAnswers';
 import type { JsonLayout } from './fileHead';
 import type { PrecedingContext } from './lineContext';
-import { maskPins, maskSecrets } from '../../text/secrets';
+import { maskRecordLine } from '../../text/recordSecrets';
 import { parseClientLine } from './lineForms';
 import { judgeLine, type PrintedRecord } from './recordVerdict';
 import { unwrapRecords } from './wrappedRecords';
@@ -32,10 +32,6 @@ export function mayContinue(line: string): boolean {
   return line.includes('liquidSecurity') && decodeClientLines(line, 'message').at(-1)?.lines === 2;
 }
 
-export function maskPrinted({ text, isBesideLibrary }: PrintedRecord, above?: string): string {
-  return maskSecrets(isBesideLibrary === true ? maskPins(text, 0) : text, above);
-}
-
 /** Decodes one of the records that `unwrapRecords` finds. */
 export function decodeRecord(
   record: PrintedRecord,
@@ -44,7 +40,7 @@ export function decodeRecord(
 ): ClientLine {
   const { text, level } = record;
   // Mask passwords first, so that nothing built from a `ClientLine` can show one.
-  const plain = maskPrinted(record, context?.above);
+  const plain = maskRecordLine(record, context?.above);
   const own = parseClientLine(plain, next === '' ? undefined : continuation(next));
   // A mask may take the word that makes it a failure.
   const isAboutHsm = record.isAboutHsm || (plain !== text && judgeLine(record)?.is === 'failure');

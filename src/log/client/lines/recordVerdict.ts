@@ -1,5 +1,6 @@
 /** Whether a JSON record is a failure of the client, however it was saved. */
 import { unescapeJson } from '../../containers/json/jsonTree';
+import type { UnmaskedLine } from '../../text/recordSecrets';
 import { lineRoleOf, type LineRole } from '../lineRoles';
 import { hasHsmName, isErrorLevel, isErrorText, mayReportError } from './errorForms';
 import {
@@ -15,14 +16,11 @@ import { isClientText, isFact, isForwarded } from './recordMembers';
 import { appendMembers, isJoinable, maxAppended } from './recordMessages';
 
 /** A line as the client or the application wrote it. */
-export interface PrintedRecord {
-  text: string;
+export interface PrintedRecord extends UnmaskedLine {
   /** The level that its JSON record has beside it. */
   level?: string | undefined;
   /** Whether it is an error whose record names the HSM in another member. */
   isAboutHsm?: boolean | undefined;
-  /** Whether its record names a PKCS #11 library, which makes `user:password` a secret in each member. */
-  isBesideLibrary?: boolean | undefined;
   /** The part of its record that it begins. A message and an error report one failure, but two messages do not. */
   part?: 'message' | 'error' | undefined;
 }

@@ -187,6 +187,7 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
     one.time ??= time;
     one.source ??= source;
     if (isLogged) one.searched ??= record.text;
+    one.isBesideLibrary ||= isLogged && hasLibrary;
     own.push(one);
   }
   return own.sort(byStart);
@@ -273,7 +274,9 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   const isLogged = findRecordTime(record) !== undefined && findRecordLevel(record) !== undefined;
   const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
   if (records.length === 0 || (isSentence && !isShipped && !isLogged)) return undefined;
+  const hasLibrary = library.test(prefix);
   for (const one of records) {
+    one.isBesideLibrary ||= hasLibrary;
     if (cell !== undefined) Object.assign(one, { start: 0, end: line.length });
     if (!isContainer) one.searched = line;
   }

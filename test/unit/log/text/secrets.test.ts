@@ -73,6 +73,8 @@ const examplesInContext = {
   'the stated value of a variable': 'login failed, HSM_PIN is: hunter-2027',
   'the stated value of a variable in quotes': 'login failed, HSM_PIN is: "hunter two"',
   'a PIN after "credentials"': 'Unable to log in with credentials app_cu:hunter22',
+  'a variable after "credentials"': 'bad credentials in env:HSM_PASSWORD hunter22',
+  'a PIN with an at sign': 'bad credentials app_cu:Qx7@hunter22',
   'a PIN some words after "credential"': 'The Credential that was refused is (app_cu:hunter22)',
   'a continued command': 'tool --password \\\n  hunter22',
   'an argument on the next line': '- --password\n- hunter22',

@@ -143,6 +143,30 @@ describe('a record that names a PKCS #11 library beside its message', () => {
     }
   });
 
+  for (const [place, members] of Object.entries({
+    'after the name of a variable': { msg: 'refused env:HSM_PASSWORD hunter22' },
+    'after an at sign': { msg: 'cannot open as app:Qx7@hunter22' },
+    'on a later line of its message': { msg: 'cannot open\napp:hunter22\nat all' },
+    'in a list of errors': {
+      errors: ['app', 'ops'].map((user) => ({ message: `HSM refused ${user}:hunter22` })),
+    },
+  })) {
+    it(`shows none ${place}, in the details either`, () => {
+      for (const [name, wrap] of Object.entries(recordWrappings)) {
+        const { log, rows } = read(wrap([{ timeMs: startMs, record: { ...record, ...members } }]));
+        const texts = rows.map((row) => [log.text(row), log.recordText(row)]);
+        assert.match(JSON.stringify(texts), /\*{4}/, name);
+        assert.doesNotMatch(JSON.stringify(texts), /hunter/, name);
+      }
+    });
+  }
+
+  it('shows none if only the prefix of its line names the library', () => {
+    const json = JSON.stringify({ ...record, error: undefined, lib: undefined });
+    const { log } = read(`${iso(startMs)} libcloudhsm_pkcs11.so: ${json}\n`);
+    assert.equal(log.text(0), 'cannot open as app:****');
+  });
+
   it('shows none in a long log either, where records of one form are not decoded again', () => {
     const all = Array.from({ length: 300 }, (_, at) => ({
       timeMs: startMs + at,
