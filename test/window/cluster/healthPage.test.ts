@@ -95,6 +95,16 @@ describe("the health view's page in a browser of its own", function () {
     await view.page.getByRole('menuitemradio', { name }).click();
   }
 
+  /** Presses Open events, and returns the length in ms of the range that the page asks for. */
+  async function openMarkedRange(): Promise<number> {
+    const before = (await view.sent()).length;
+    await press('Open events');
+    // The page reports a zoom after a delay, so that report can come before or after the request.
+    const message = (await view.sent()).slice(before).findLast(({ type }) => type !== 'layout');
+    assert.ok(message?.type === 'openRange');
+    return message.to - message.from;
+  }
+
   /** The URL of the next image the page sends. */
   async function savePicture(): Promise<string> {
     const before = (await view.sent()).length;
@@ -169,10 +179,7 @@ describe("the health view's page in a browser of its own", function () {
     await page.keyboard.press('+');
     await page.getByRole('button', { name: 'Show all' }).waitFor();
     await page.keyboard.press('m');
-    await press('Open events');
-    const message = (await view.sent()).at(-1);
-    assert.ok(message?.type === 'openRange');
-    assert.ok(message.to - message.from < quiet.to - quiet.from);
+    assert.ok((await openMarkedRange()) < quiet.to - quiet.from);
     await press('Show all');
     await page.getByRole('button', { name: 'Show all' }).waitFor({ state: 'hidden' });
   });
@@ -259,11 +266,9 @@ describe("the health view's page in a browser of its own", function () {
     const showAll = page.getByRole('button', { name: 'Show all' });
     const shownSpanMs = async (): Promise<number> => {
       await page.locator('.timeline canvas').press('m');
-      await press('Open events');
-      const message = (await view.sent()).at(-1);
-      assert.ok(message?.type === 'openRange');
+      const spanMs = await openMarkedRange();
       await page.locator('.timeline canvas').press('Escape');
-      return message.to - message.from;
+      return spanMs;
     };
     const read = async (moved: Partial<HealthPage>): Promise<void> => {
       await view.send({ type: 'page', page: { ...quiet, ...moved } });
