@@ -80,17 +80,8 @@ export class VSCodeWindow {
     // Match all of it: a longer title that was used recently stands first, such as
     // "View: Close Editors in Other Groups" before "View: Close Editor".
     const label = new RegExp(`^${title.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}$`);
-    // The palette must be reopened to show newly registered commands.
-    for (let left = waitMs; left > 0; left -= retryMs) {
-      await this.page.keyboard.press('F1');
-      const offered = await this.choose(label, `>${title}`, retryMs).then(
-        () => true,
-        ignoreTimeout,
-      );
-      if (offered) return;
-      await this.page.keyboard.press('Escape');
-    }
-    throw new Error(`The palette does not offer "${title}".`);
+    if (!(await this.openAndChoose('F1', label, `>${title}`)))
+      throw new Error(`The palette does not offer "${title}".`);
   }
 
   /** The commands that the palette lists for a text. Reopens it if it loses the focus. */
@@ -178,8 +169,9 @@ export class VSCodeWindow {
    */
   async openFile(file: string): Promise<void> {
     const name = path.basename(file);
-    await this.page.keyboard.press(shortcuts.quickOpen);
-    await this.pick(name, path.resolve(this.folder ?? '', file));
+    const fullPath = path.resolve(this.folder ?? '', file);
+    if (!(await this.openAndChoose(shortcuts.quickOpen, name, fullPath)))
+      throw new Error(`Quick Open does not offer ${fullPath}.`);
     await this.waitForEditor(name);
   }
 
@@ -400,6 +392,25 @@ export class VSCodeWindow {
   async screenshot(file: string): Promise<void> {
     await mkdir(path.dirname(file), { recursive: true });
     await this.page.screenshot({ path: file, animations: 'disabled' });
+  }
+
+  /**
+   * Opens one of VS Code's own lists with a key, and chooses a row. Reopens the list until it has the
+   * row: it closes if a redrawn tree takes the focus, and does not show newly registered commands.
+   * @returns false if the row never appears
+   */
+  private async openAndChoose(
+    key: string,
+    label: string | RegExp,
+    filter: string,
+  ): Promise<boolean> {
+    for (let left = waitMs; left > 0; left -= retryMs) {
+      await this.page.keyboard.press(key);
+      if (await this.choose(label, filter, retryMs).then(() => true, ignoreTimeout)) return true;
+      // If the list has closed, Escape would go to the tree and clear its selection.
+      await this.closePrompts();
+    }
+    return false;
   }
 
   private async choose(label: string | RegExp, filter: string, withinMs: number): Promise<void> {
