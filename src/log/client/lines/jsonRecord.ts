@@ -1,7 +1,6 @@
 /** What the members of a JSON record mean. */
 import { parseJsonTree, type JsonNode } from '../../containers/json/jsonTree';
 import { maskSecrets } from '../../text/secrets';
-import { escapePattern } from '../../text/wildcard';
 import { findClientMessage } from '../reference/messages';
 import { looksLikeClientLog } from './looksLikeClientLog';
 
@@ -9,7 +8,7 @@ import { looksLikeClientLog } from './looksLikeClientLog';
 const memberPaths = {
   time: '@timestamp timestamp time ts @t asctime date datetime timeMillis epochSecond __REALTIME_TIMESTAMP',
   level:
-    'level levelname level_name lvl logLevel log_level severity severityText severity_text log.level @l @level',
+    'level levelname level_name lvl logLevel severity severityText severity_text log.level @l @level',
   /** Best first: the replicas of a pod have the same container name. */
   source:
     '@logStream logStream logStreamName container_id containerId docker_id dockerId pod pod_name podName container container_name containerName hostname _hostname',
@@ -49,8 +48,7 @@ const roles = new Map(
   ),
 );
 export const timeNames = memberPaths.time.replaceAll(' ', '|');
-/** `log_level` is no sign of a record, because the client's configuration has it too. */
-export const levelNames = escapePattern(memberPaths.level).replace(/ (?:log_level )?/g, '|');
+export const levelNames = memberPaths.level.replaceAll(' ', '|').replaceAll('.', '\\.');
 const sources = memberPaths.source.toLowerCase().split(' ');
 
 /** A string, number or constant at any depth of a record. */
@@ -76,8 +74,6 @@ export interface JsonRecord {
   readonly nested: JsonRecord[];
 }
 
-/** These have their roles only as the record's own members. */
-const ownNames = /^(?:name|target|channel|log_level)$/;
 /** An id ends in a digit, has two in a row or is hexadecimal. */
 const id = /\d$|\d\d|^[\da-f-]{8,64}$/;
 /** Loki lists a time in nanoseconds and a line. */
@@ -151,7 +147,8 @@ function findRole(name: string, outer: string, outerRole?: MemberRole): MemberRo
   const role = roles.get(name);
   if (outerRole === 'wrapper') return role;
   const byPath = outerRole && roles.get(`${outer.toLowerCase()}.${name}`);
-  const byName = ownNames.test(name) && outerRole !== 'line' ? undefined : role;
+  // Only the record's own members of these names are its logger.
+  const byName = /^(?:name|target|channel)$/.test(name) && outerRole !== 'line' ? undefined : role;
   return byName ?? byPath ?? (outerRole === 'origin' ? outerRole : undefined);
 }
 

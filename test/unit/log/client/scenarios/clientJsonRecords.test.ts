@@ -75,7 +75,6 @@ describe('the verdict on a JSON record', () => {
       ...error,
       err: { cause: { error: 'C_Sign returned 48' } },
     },
-    'its level is named log_level': { time, log_level: 'critical', msg: 'HSM pool exhausted' },
     'its level is alert': { ...error, level: 'alert', msg: 'HSM is gone' },
     'its level is that of Vault': { time, '@level': 'error', '@message': 'HSM pool exhausted' },
     'a shipper has added another level': {
@@ -172,7 +171,6 @@ describe('the text that is shown of a JSON record', () => {
     const logging = { log_file: '/opt/cloudhsm/run/cloudhsm-pkcs11.log', log_level: 'error' };
     const text = `$ cat cloudhsm-pkcs11.cfg\n${indent({ logging })}`;
     assert.deepEqual(read(text).texts, text.split('\n'));
-    assert.deepEqual(read(JSON.stringify({ logging })).texts, [JSON.stringify({ logging })]);
   });
 
   it('is the whole line if that is JSON but no record, and nothing inside a document', () => {
