@@ -13,7 +13,7 @@ interface Manifest {
 
 const similarNames = '{ "CN_NORTH_1": "a CN_LOGIN is a CN_MGMT_CMD", "Time": 1 }';
 const unrelatedFiles = {
-  'settings.json': JSON.stringify({ ...testSettings, 'cloudhsm.detectLogFiles': true }),
+  'settings.json': JSON.stringify({ ...testSettings, 'files.associations': { '*.out': 'log' } }),
   'package.json': '{ "dependencies": { "@aws-sdk/client-cloudhsm-v2": "^3", "pkcs11js": "^2" } }',
   'policy.json': '{ "Action": "cloudhsm:*", "Resource": "arn:aws:cloudhsm:*:111122223333:*" }',
   'a.json': similarNames,

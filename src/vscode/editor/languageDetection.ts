@@ -25,7 +25,7 @@ const clientClue =
 
 /** Settings, policies and manifests mention CloudHSM too, but rarely have a time, a level, a message or an error code. */
 const recordClue =
-  /\d\d:\d\d:\d\d|\b1\d{9}(?:\d{3})*\b|"(?:log|msg|error_code|@?\w{0,16}(?:level|message))\\?"|CKR_/i;
+  /\d\d:\d\d:\d\d|\b1\d{9}(?:\d{3})*\b|"(?:log|msg|severity|error_code|@?\w{0,16}(?:level(?:name)?|message))\\?" ?:|CKR_/i;
 
 /** Stores the files whose language the user chose, newest last. VS Code restores that with the tab. */
 const chosenKey = 'chosenLanguages';
