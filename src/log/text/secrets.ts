@@ -105,26 +105,31 @@ const colonName =
 
 const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\)`);
 
+/** An `@` that another mask would stop at. A setting may follow an address, as in `user:bob@host;password = …`. */
+export const innerAtSign = new RegExp(`@(?!.*[;,&]${wholeName})`, 'i');
+
 /**
- * Masks the password of each `user:password` from an offset on. This comes after the other masks, whose clue it could
- * take, as in `env:HSM_PASSWORD …`. Only those with the `mark` `@` come first, or they would be masked only up to it.
+ * Masks the password of each `user:password` from an offset on, or of none for -1. Except for those with an
+ * `innerAtSign`, this comes after the other masks, whose clue it could take, as in `env:HSM_PASSWORD …`.
  */
-export function maskPins(text: string, from: number, mark = ''): string {
+export function maskPins(text: string, from: number, only?: RegExp): string {
   if (from < 0) return text;
   return text.replace(pinShape, (found: string, user: string, at: number) => {
     const isName = found.includes(':', user.length) && colonName.test(found);
-    const isKept = at < from || !found.includes(mark) || isName || namedCause.test(found);
+    const isKept = at < from || only?.test(found) === false || isName || namedCause.test(found);
     return isKept ? found : user + mask;
   });
 }
 
+const credentials = /(?<![a-z])credentials?\b/i;
+
 function maskLine(text: string, patterns = secrets): string {
-  const hasLibrary = library.test(text);
-  const findPins = (line: string) => (hasLibrary ? 0 : line.search(/(?<![a-z])credentials?\b/i));
-  let result = maskPins(text, findPins(text), '@');
+  const from = library.test(text) ? 0 : text.search(credentials);
+  let result = maskPins(text, from, innerAtSign);
   if (/loginHSM|pkpspeed/.test(result)) result = result.replace(loginOption, `$1${mask}`);
   if (clue.test(result)) for (const pattern of patterns) result = maskMatches(result, pattern);
-  return maskPins(result, findPins(result));
+  // A mask may have moved that word, or taken it.
+  return maskPins(result, from > 0 ? Math.max(0, result.search(credentials)) : from);
 }
 
 function maskMatches(line: string, pattern: RegExp): string {

@@ -43,7 +43,8 @@ export function decodeRecord(
   const plain = maskRecordLine(record, context?.above);
   const own = parseClientLine(plain, next === '' ? undefined : continuation(next));
   // A mask may take the word that makes it a failure.
-  const isAboutHsm = record.isAboutHsm || (plain !== text && judgeLine(record)?.is === 'failure');
+  const isAboutHsm =
+    record.isAboutHsm === true || (plain !== text && judgeLine(record)?.is === 'failure');
   const line =
     level === undefined && !isAboutHsm ? own : { ...own, recordLevel: level, isAboutHsm };
   const hint = context?.listed ?? (plain === text ? undefined : findClientMessage(text)?.name);

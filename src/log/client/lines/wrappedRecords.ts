@@ -178,7 +178,7 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
   for (const one of addOrigin(own, record)) {
     one.isSibling ||= one.start !== own[0]?.start;
     if (!isStored) one.searched = record.text;
-    one.isBesideLibrary ||= hasLibrary;
+    if (hasLibrary) one.isBesideLibrary = true;
   }
   if (nested.length === 0) return own;
   const time = findRecordTime(record);
@@ -187,7 +187,7 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
     one.time ??= time;
     one.source ??= source;
     if (isLogged) one.searched ??= record.text;
-    one.isBesideLibrary ||= isLogged && hasLibrary;
+    if (isLogged && hasLibrary) one.isBesideLibrary = true;
     own.push(one);
   }
   return own.sort(byStart);
@@ -276,7 +276,7 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   if (records.length === 0 || (isSentence && !isShipped && !isLogged)) return undefined;
   const hasLibrary = library.test(prefix);
   for (const one of records) {
-    one.isBesideLibrary ||= hasLibrary;
+    if (hasLibrary) one.isBesideLibrary = true;
     if (cell !== undefined) Object.assign(one, { start: 0, end: line.length });
     if (!isContainer) one.searched = line;
   }

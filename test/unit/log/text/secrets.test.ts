@@ -74,6 +74,8 @@ const examplesInContext = {
   'the stated value of a variable in quotes': 'login failed, HSM_PIN is: "hunter two"',
   'a PIN after "credentials"': 'Unable to log in with credentials app_cu:hunter22',
   'a variable after "credentials"': 'bad credentials in env:HSM_PASSWORD hunter22',
+  'a setting after an address': 'bad credentials user:bob@example.com;password = hunter22',
+  'a PIN after a masked "credentials"': 'get --secret-id hsm/credentials gave app:hunter22',
   'a PIN with an at sign': 'bad credentials app_cu:Qx7@hunter22',
   'a PIN some words after "credential"': 'The Credential that was refused is (app_cu:hunter22)',
   'a continued command': 'tool --password \\\n  hunter22',
