@@ -13,15 +13,13 @@ export function findMaskingFaults({ logs }: LogSet): readonly Fault[] {
 
 /** A masked value other than a name changes the shape of its event, so one event of each shape is enough. */
 function hasMaskedValues(log: AuditLog, seen: Set<Shape>): boolean {
-  let first = 0;
-  for (const { piece, rows } of log.table.parts()) {
+  for (const { piece, rows, first } of log.table.parts()) {
     const { kinds, names } = tallyOf(piece, rows);
     if (names.some(({ number }) => isMasked(piece.vocabulary.name(number) ?? ''))) return true;
     for (const { shape, at } of kinds) {
       if (!seen.has(shape) && isMasked(log.eventText(first + at))) return true;
       seen.add(shape);
     }
-    first += rows;
   }
   return false;
 }

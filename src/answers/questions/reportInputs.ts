@@ -105,13 +105,11 @@ export function* countEventsByHsm(
     const rows = distinct?.[number];
     const isOneHsm =
       rows === undefined && log.streamOf === undefined && streamsOf(log.table).size < 2;
-    let first = 0;
-    for (const { piece, rows: length } of rows === undefined ? log.table.parts() : []) {
+    for (const { piece, rows: length, first } of rows === undefined ? log.table.parts() : []) {
       const { times } = tallyOf(piece, length);
       if (isOneHsm && times.withoutTime === 0 && times.first >= from && times.last < to)
         add(log, first, length);
       else for (let row = first; row < first + length; row++) addRow(log, row);
-      first += length;
       yield;
     }
     if (rows !== undefined && log.table.length > 0)

@@ -100,10 +100,8 @@ export class LogSummary {
     );
     const batch = repeated.length === 0 ? all : all.select(rowsWithout(all.length, repeated));
     const failuresBefore = this.failures;
-    let row = 0;
-    for (const { piece, rows } of batch.table.parts()) {
+    for (const { piece, rows, first: row } of batch.table.parts()) {
       this.addPiece(file, batch, piece, rows, row);
-      row += rows;
     }
     if (batch.length === 0) return;
     if (batch.isOneStream) {

@@ -35,11 +35,9 @@ export class LineGroups {
 
   /** Calls `visit` for each event, step by step. */
   *visit(visit: (group: LineGroup, row: number) => void): Generator<undefined, void, undefined> {
-    let row = 0;
-    for (const { piece, rows } of this.table.parts()) {
+    for (const { piece, rows, first: row } of this.table.parts()) {
       yield;
       this.visitPiece(piece, rows, row, visit);
-      row += rows;
     }
   }
 

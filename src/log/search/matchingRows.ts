@@ -28,11 +28,10 @@ export function* findMatchesInSteps(search: Search, log: SearchedLog): Steps<Uin
   const size = usesField(search, 'text') ? textsPerStep : undefined;
   const { terms } = search;
   const found = new FoundRows(search.time, neededSession(terms));
-  let first = 0;
   /** Each indexing thread has its own vocabulary. */
   const plansOf = new Map<Vocabulary, ShapePlans>();
   // The table may grow between two steps.
-  for (const { piece, rows } of [...log.table.parts()]) {
+  for (const { piece, rows, first } of [...log.table.parts()]) {
     const { vocabulary } = piece;
     const plans = getOrAdd(
       plansOf,
@@ -41,7 +40,6 @@ export function* findMatchesInSteps(search: Search, log: SearchedLog): Steps<Uin
     );
     if (terms.every((term) => mayFindInPiece(term, piece)))
       yield* inBatches(0, rows, (from, to) => found.add(plans, piece, first, from, to), size);
-    first += rows;
   }
   return found.rows.slice(0, found.count);
 }

@@ -85,8 +85,7 @@ function markAll(marks: Uint8Array, rows: Uint32Array): void {
 function* markUserIdRows(table: EventTable, id: bigint): Steps<Uint8Array | undefined> {
   const numbersOfId = new Map<Vocabulary, readonly number[]>();
   let marks: Uint8Array | undefined;
-  let first = 0;
-  for (const { piece, rows } of [...table.parts()]) {
+  for (const { piece, rows, first } of [...table.parts()]) {
     const { vocabulary, extras } = piece;
     const numbers = getOrAdd(numbersOfId, vocabulary, () =>
       [...vocabulary.nameNumbers].filter(
@@ -98,7 +97,6 @@ function* markUserIdRows(table: EventTable, id: bigint): Steps<Uint8Array | unde
       markUserId(marks.subarray(first, first + rows), piece, number);
       yield;
     }
-    first += rows;
   }
   return marks;
 }
