@@ -404,9 +404,10 @@ export class VSCodeWindow {
     label: string | RegExp,
     filter: string,
   ): Promise<boolean> {
-    for (let left = waitMs; left > 0; left -= retryMs) {
+    // Each try waits longer, because a busy machine may always need more than the first allows.
+    for (let left = waitMs, tryMs = retryMs; left > 0; left -= tryMs, tryMs += retryMs) {
       await this.page.keyboard.press(key);
-      if (await this.choose(label, filter, retryMs).then(() => true, ignoreTimeout)) return true;
+      if (await this.choose(label, filter, tryMs).then(() => true, ignoreTimeout)) return true;
       // If the list has closed, Escape would go to the tree and clear its selection.
       await this.closePrompts();
     }
