@@ -1,5 +1,5 @@
 import { mask, maskQuotedStrings } from './quotedSecrets';
-import { innerAtSign, library, maskPins, maskSecrets } from './secrets';
+import { library, maskPins, maskSecrets } from './secrets';
 
 export interface UnmaskedLine {
   text: string;
@@ -23,19 +23,18 @@ const maxDepth = 4;
 /** Masks a JSON record. A word that is masked in one of its lines is masked in it too, although it may lack the clue. */
 export function maskRecord(saved: string, lines: readonly QuotedLine[]): string {
   // Some masks need their clue on the line above, and others on the same line.
-  const whole = { text: saved, isBesideLibrary: library.test(saved) };
-  const json = (saved.includes('\n') ? maskRecordLine(whole) : saved).replace(lineBreak, '');
+  const json = (saved.includes('\n') ? maskSecrets(saved) : saved).replace(lineBreak, '');
   // A mask runs up to the next space, so there is one after each member and none within it.
   const spaced = json.replace(nameEnd, '":').replace(memberEnd, '$& ');
-  const result = maskSecrets(spaced);
+  const result = library.test(saved) ? maskPins(maskSecrets(spaced), saved) : maskSecrets(spaced);
   const masked = result === spaced ? json : result;
   const hidden = new Set(lines.flatMap(findMaskedWords));
   return hidden.size === 0 ? masked : maskWords(masked, hidden, 0);
 }
 
 export function maskRecordLine({ text, isBesideLibrary }: UnmaskedLine, above?: string): string {
-  const from = isBesideLibrary === true ? 0 : -1;
-  return maskPins(maskSecrets(maskPins(text, from, innerAtSign), above), from);
+  const masked = maskSecrets(text, above);
+  return isBesideLibrary === true ? maskPins(masked, text) : masked;
 }
 
 function findMaskedWords(line: QuotedLine): readonly string[] {

@@ -105,31 +105,33 @@ const colonName =
 
 const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\)`);
 
-/** An `@` that another mask would stop at. A setting may follow an address, as in `user:bob@host;password = …`. */
-export const innerAtSign = new RegExp(`@(?!.*[;,&]${wholeName})`, 'i');
+/** What the mask of `user:…@host` leaves outside a URL. It may be the end of a password with an `@`. */
+const afterAtSign = /:\*{4}@(?<!\/\/[\w.-]{1,64}:\*{4}@)(?:[^\s"',\]}]|[,\]}](?=\w))+/g;
+const credentials = /(?<![a-z])credentials?\b/i;
 
 /**
- * Masks the password of each `user:password` from an offset on, or of none for -1. Except for those with an
- * `innerAtSign`, this comes after the other masks, whose clue it could take, as in `env:HSM_PASSWORD …`.
+ * Masks the password of each `user:password`. This comes last, because it could take the clue of another mask, as in
+ * `env:HSM_PASSWORD …`.
+ * @param masked the `original` text after the other masks
  */
-export function maskPins(text: string, from: number, only?: RegExp): string {
-  if (from < 0) return text;
+export function maskPins(masked: string, original: string, from = 0): string {
+  const text = original.includes(`${mask}@`)
+    ? masked
+    : masked.replace(afterAtSign, (found: string, at: number) => (at < from ? found : `:${mask}`));
   return text.replace(pinShape, (found: string, user: string, at: number) => {
     const isName = found.includes(':', user.length) && colonName.test(found);
-    const isKept = at < from || only?.test(found) === false || isName || namedCause.test(found);
-    return isKept ? found : user + mask;
+    return at < from || isName || namedCause.test(found) ? found : user + mask;
   });
 }
 
-const credentials = /(?<![a-z])credentials?\b/i;
-
 function maskLine(text: string, patterns = secrets): string {
-  const from = library.test(text) ? 0 : text.search(credentials);
-  let result = maskPins(text, from, innerAtSign);
-  if (/loginHSM|pkpspeed/.test(result)) result = result.replace(loginOption, `$1${mask}`);
-  if (clue.test(result)) for (const pattern of patterns) result = maskMatches(result, pattern);
-  // A mask may have moved that word, or taken it.
-  return maskPins(result, from > 0 ? Math.max(0, result.search(credentials)) : from);
+  let result = /loginHSM|pkpspeed/.test(text) ? text.replace(loginOption, `$1${mask}`) : text;
+  if (clue.test(text)) for (const pattern of patterns) result = maskMatches(result, pattern);
+  if (library.test(text)) return maskPins(result, text);
+  if (!credentials.test(text)) return result;
+  // A mask may have taken the word "credentials".
+  const from = result.search(credentials);
+  return maskPins(result, text, from < 0 ? result.indexOf(mask) : from);
 }
 
 function maskMatches(line: string, pattern: RegExp): string {

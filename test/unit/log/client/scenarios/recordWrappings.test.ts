@@ -145,6 +145,7 @@ describe('a record that names a PKCS #11 library beside its message', () => {
 
   for (const [place, members] of Object.entries({
     'after the name of a variable': { msg: 'refused env:HSM_PASSWORD hunter22' },
+    'in a setting of .NET': { env: [{ key: 'CloudHsm:Password', value: 'hunter22' }] },
     'after an at sign': { msg: 'cannot open as app:Qx7@hunter22' },
     'on a later line of its message': { msg: 'cannot open\napp:hunter22\nat all' },
     'in a list of errors': {
