@@ -105,19 +105,22 @@ const colonName =
 
 const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\)`);
 
-/** What the mask of `user:…@host` leaves outside a URL. It may be the end of a password with an `@`. */
-const afterAtSign = /:\*{4}@(?<!\/\/[\w.-]{1,64}:\*{4}@)(?:[^\s"',\]}]|[,\]}](?=\w))+/g;
+/** The `@…` after a masked password may be the rest of it, unless it is in a URL, is a path, or has a port or a cause. */
+const afterAtSign =
+  /:\*{4}@(?<!\/\/[\w.-]{1,64}:\*{4}@)(?!\/)(?:[^\s"',\]}:]|[,\]}](?=\w))+(?=:?(?![^\s"',\]}]))/g;
 const credentials = /(?<![a-z])credentials?\b/i;
 
 /**
- * Masks the password of each `user:password`. This comes last, because it could take the clue of another mask, as in
+ * Masks the password of each `user:password` from an offset on. This comes last, because it could take the clue of another mask, as in
  * `env:HSM_PASSWORD …`.
  * @param masked the `original` text after the other masks
  */
 export function maskPins(masked: string, original: string, from = 0): string {
-  const text = original.includes(`${mask}@`)
-    ? masked
-    : masked.replace(afterAtSign, (found: string, at: number) => (at < from ? found : `:${mask}`));
+  // A line that the application has masked itself stays as it is.
+  const printed = new Set(original.match(afterAtSign));
+  const text = masked.replace(afterAtSign, (found: string, at: number) =>
+    at < from || printed.has(found) ? found : `:${mask}`,
+  );
   return text.replace(pinShape, (found: string, user: string, at: number) => {
     const isName = found.includes(':', user.length) && colonName.test(found);
     return at < from || isName || namedCause.test(found) ? found : user + mask;

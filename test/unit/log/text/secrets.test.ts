@@ -77,6 +77,7 @@ const examplesInContext = {
   'a setting after an address': 'bad credentials user:bob@example.com;password = hunter22',
   'a PIN after a masked "credentials"': 'get --secret-id hsm/credentials gave app:hunter22',
   'a PIN with an at sign and a clue': 'libcloudhsm_pkcs11.so refused app:Qx7@hunter22&Pass1',
+  'a PIN beside a masked URL': 'pkcs11.so refused app:Qx7@hunter22 db=postgres://app:****@db/x',
   'a PIN with an at sign': 'bad credentials app_cu:Qx7@hunter22',
   'a PIN some words after "credential"': 'The Credential that was refused is (app_cu:hunter22)',
   'a continued command': 'tool --password \\\n  hunter22',
@@ -288,4 +289,15 @@ describe('the patterns for secrets', () => {
 
   for (const [title, example] of Object.entries(examplesInContext))
     it(`mask ${title}`, () => assert.doesNotMatch(maskSecrets(example), /hunter/));
+});
+
+describe('the text after the at sign of a masked password', () => {
+  it('stays readable if it is a path, or has a port or a cause', () => {
+    for (const rest of ['/opt/pkcs11.so', 'hsm.example.com:2223', '10.0.0.1:CKR_PIN_INCORRECT']) {
+      assert.equal(
+        maskSecrets(`bad credentials app:hunter22@${rest}`),
+        `bad credentials app:****@${rest}`,
+      );
+    }
+  });
 });
