@@ -434,11 +434,9 @@ function* replayLogs(
 function findLastEventTime(logs: readonly RecordLog[], hsm: string, time: number): number {
   const pieces: { log: RecordLog; from: number; to: number; latest: number }[] = [];
   for (const log of logs) {
-    let from = 0;
-    for (const { piece, rows } of log.table.parts()) {
+    for (const { piece, rows, first: from } of log.table.parts()) {
       const { first, last } = tallyOf(piece, rows).times;
       if (first <= time) pieces.push({ log, from, to: from + rows, latest: last });
-      from += rows;
     }
   }
   pieces.sort((one, other) => other.latest - one.latest);

@@ -186,8 +186,7 @@ export class EventColumns {
     const sorted = [all.length === 1];
     for (const { explored, log, from, to, start } of all) {
       added.logs.fill(log, start, start + to - from);
-      let first = 0;
-      for (const { piece, rows } of explored.table.parts()) {
+      for (const { piece, rows, first } of explored.table.parts()) {
         const part = { explored, log, piece, first };
         const read = (row: number, end: number): void => {
           const at = row - first;
@@ -198,7 +197,6 @@ export class EventColumns {
           this.readKeys(part, at, last, added.keys, position);
         };
         yield* inBatches(Math.max(first, from), Math.min(first + rows, to), read, eventsPerStep);
-        first += rows;
       }
     }
     const fresh = yield* this.dropDuplicates(all, added);
