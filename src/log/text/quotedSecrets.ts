@@ -31,8 +31,7 @@ export function maskQuotedStrings(
     for (const [start, end] of findMaskedRanges(text, result))
       ranges.push([columnOf(start), columnOf(end)]);
   }
-  if (ranges.length === 0) return masked;
-  return maskRanges(line, [...ranges, ...findMaskedRanges(line, masked)]);
+  return addMasks(line, masked, ranges);
 }
 
 /** Each escape becomes one character, and an invalid one stays. A carriage return alone ends a line too. */
@@ -47,7 +46,7 @@ function readEscape(found: string): string {
 }
 
 /** The ranges of a text that its masks stand for. Where several fit, they leave the same characters visible. */
-function findMaskedRanges(text: string, masked: string): readonly Range[] {
+export function findMaskedRanges(text: string, masked: string): readonly Range[] {
   const [first = '', ...others] = masked.split(/\*{4,}/);
   let at = first.length;
   return others.map((kept, index) => {
@@ -59,7 +58,10 @@ function findMaskedRanges(text: string, masked: string): readonly Range[] {
   });
 }
 
-function maskRanges(line: string, ranges: readonly Range[]): string {
+/** Masks these ranges of a line, and what is hidden in `masked`. */
+export function addMasks(line: string, masked: string, added: readonly Range[]): string {
+  if (added.length === 0) return masked;
+  const ranges = [...added, ...findMaskedRanges(line, masked)];
   let result = '';
   let at = 0;
   for (const [start, end] of ranges.toSorted(([one], [other]) => one - other)) {

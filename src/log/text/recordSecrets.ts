@@ -1,5 +1,5 @@
 import { mask, maskQuotedStrings } from './quotedSecrets';
-import { library, maskPins, maskSecrets } from './secrets';
+import { library, maskSecrets, maskWithPins } from './secrets';
 
 export interface UnmaskedLine {
   text: string;
@@ -26,15 +26,15 @@ export function maskRecord(saved: string, lines: readonly QuotedLine[]): string 
   const json = (saved.includes('\n') ? maskSecrets(saved) : saved).replace(lineBreak, '');
   // A mask runs up to the next space, so there is one after each member and none within it.
   const spaced = json.replace(nameEnd, '":').replace(memberEnd, '$& ');
-  const result = library.test(saved) ? maskPins(maskSecrets(spaced), saved) : maskSecrets(spaced);
+  const result = library.test(saved) ? maskWithPins(spaced, maskSecrets) : maskSecrets(spaced);
   const masked = result === spaced ? json : result;
   const hidden = new Set(lines.flatMap(findMaskedWords));
   return hidden.size === 0 ? masked : maskWords(masked, hidden, 0);
 }
 
 export function maskRecordLine({ text, isBesideLibrary }: UnmaskedLine, above?: string): string {
-  const masked = maskSecrets(text, above);
-  return isBesideLibrary === true ? maskPins(masked, text) : masked;
+  const maskOthers = (line: string): string => maskSecrets(line, above);
+  return isBesideLibrary === true ? maskWithPins(text, maskOthers) : maskOthers(text);
 }
 
 function findMaskedWords(line: QuotedLine): readonly string[] {

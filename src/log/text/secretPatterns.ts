@@ -307,6 +307,8 @@ export const secretPatterns = {
     String.raw`(PRIVATE KEY-----(?<!END [A-Z ]{11,32}-----)${pemBreak})(?:${pemHeaders})?(?=${base64})${noIdentifier}(?:${pemBreak}${base64}{16,})+(?:${pemBreak}${base64}{1,15}(?=${pemBreak}(?:-----|["']|$)))?`,
     'g',
   ),
+  // The rest of a masked password after a tab, unless it is a number, a setting or a word of prose
+  afterTab: new RegExp(String.raw`(\*{4}\t)(?=[a-z])${noWord}[^\s=:"]+(?![^\s"])`, 'gi'),
 };
 
 const onlyFailureWords = new RegExp(`^${failureWords}`);
@@ -314,6 +316,7 @@ const onlyFailureWords = new RegExp(`^${failureWords}`);
 export const harmlessValues: ReadonlyMap<RegExp, RegExp> = new Map([
   [secretPatterns.unquotedList, onlyFailureWords],
   [secretPatterns.shortOptionInUnquotedList, onlyFailureWords],
+  [secretPatterns.afterTab, onlyFailureWords],
   // with password & token, with pin 3 times
   [secretPatterns.afterWithPassword, new RegExp(`^(?:..?$|${failureWords})`)],
   // A token is random, unlike `SignatureDoesNotMatch` or a path.

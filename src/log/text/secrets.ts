@@ -1,5 +1,5 @@
 import { withoutColours } from './printable';
-import { mask, maskQuotedStrings } from './quotedSecrets';
+import { addMasks, findMaskedRanges, mask, maskQuotedStrings } from './quotedSecrets';
 import {
   afterPrefix,
   base64,
@@ -103,38 +103,32 @@ const pinShape =
 const colonName =
   /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;
 
-const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\)`);
-
-/** The `@…` after a masked password may be the rest of it, unless it is in a URL, is a path, or has a port or a cause. */
-const afterAtSign =
-  /:\*{4}@(?<!\/\/[\w.-]{1,64}:\*{4}@)(?!\/)(?:[^\s"',\]}:]|[,\]}](?=\w))+(?=:?(?![^\s"',\]}]))/g;
+const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\.*)`);
 const credentials = /(?<![a-z])credentials?\b/i;
 
 /**
- * Masks the password of each `user:password` from an offset on. This comes last, because it could take the clue of another mask, as in
- * `env:HSM_PASSWORD …`.
- * @param masked the `original` text after the other masks
+ * Masks the password of each `user:password` from an offset on, and what `maskOthers` masks. Either can take the clue of the
+ * other, as in `env:HSM_PASSWORD …`, so both read the original text.
  */
-export function maskPins(masked: string, original: string, from = 0): string {
-  // A line that the application has masked itself stays as it is.
-  const printed = new Set(original.match(afterAtSign));
-  const text = masked.replace(afterAtSign, (found: string, at: number) =>
-    at < from || printed.has(found) ? found : `:${mask}`,
-  );
-  return text.replace(pinShape, (found: string, user: string, at: number) => {
+export function maskWithPins(text: string, maskOthers: (text: string) => string, from = 0): string {
+  const withoutPins = text.replace(pinShape, (found: string, user: string, at: number) => {
+    const cause = namedCause.exec(found)?.[0] ?? '';
     const isName = found.includes(':', user.length) && colonName.test(found);
-    return at < from || isName || namedCause.test(found) ? found : user + mask;
+    const isOnlyCause = user.length + cause.length > found.length;
+    return at < from || isName || isOnlyCause ? found : user + mask + cause;
   });
+  const masked = maskOthers(text);
+  if (withoutPins === text) return masked;
+  return addMasks(text, masked, findMaskedRanges(text, maskOthers(withoutPins)));
 }
 
 function maskLine(text: string, patterns = secrets): string {
-  let result = /loginHSM|pkpspeed/.test(text) ? text.replace(loginOption, `$1${mask}`) : text;
-  if (clue.test(text)) for (const pattern of patterns) result = maskMatches(result, pattern);
-  if (library.test(text)) return maskPins(result, text);
-  if (!credentials.test(text)) return result;
-  // A mask may have taken the word "credentials".
-  const from = result.search(credentials);
-  return maskPins(result, text, from < 0 ? result.indexOf(mask) : from);
+  const maskOthers = (line: string): string => {
+    const result = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${mask}`) : line;
+    return clue.test(line) ? patterns.reduce(maskMatches, result) : result;
+  };
+  const from = library.test(text) ? 0 : text.search(credentials);
+  return from < 0 ? maskOthers(text) : maskWithPins(text, maskOthers, from);
 }
 
 function maskMatches(line: string, pattern: RegExp): string {

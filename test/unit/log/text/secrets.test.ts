@@ -59,6 +59,7 @@ const examples: Record<PatternName, string> = {
   sessionToken: 'AWS_SESSION_TOKEN=hunter22/hunter22==',
   bareSessionToken: '"Token": "IQoJb3JpZ2luhunter22"',
   privateKey: '-----BEGIN PRIVATE KEY----- MIIEhunter22hunter22 hunter22 -----END PRIVATE KEY-----',
+  afterTab: 'password=****\thunter22',
 };
 
 /** For the patterns that depend on the rest of the line, or on the line above. */
@@ -79,6 +80,9 @@ const examplesInContext = {
   'a PIN with an at sign and a clue': 'libcloudhsm_pkcs11.so refused app:Qx7@hunter22&Pass1',
   'a PIN beside a masked URL': 'pkcs11.so refused app:Qx7@hunter22 db=postgres://app:****@db/x',
   'a PIN with an at sign': 'bad credentials app_cu:Qx7@hunter22',
+  'a PIN with a slash after its at sign': 'pkcs11.so refused app:Qx7@/hunter22',
+  'a PIN with a colon after its at sign': 'pkcs11.so refused app:Qx7@hunter:22x',
+  'a PIN before its cause': 'pkcs11.so refused app:hunter22:CKR_PIN_INCORRECT',
   'a PIN some words after "credential"': 'The Credential that was refused is (app_cu:hunter22)',
   'a continued command': 'tool --password \\\n  hunter22',
   'an argument on the next line': '- --password\n- hunter22',
@@ -291,12 +295,12 @@ describe('the patterns for secrets', () => {
     it(`mask ${title}`, () => assert.doesNotMatch(maskSecrets(example), /hunter/));
 });
 
-describe('the text after the at sign of a masked password', () => {
-  it('stays readable if it is a path, or has a port or a cause', () => {
-    for (const rest of ['/opt/pkcs11.so', 'hsm.example.com:2223', '10.0.0.1:CKR_PIN_INCORRECT']) {
+describe('the text after a masked password', () => {
+  it('stays readable if it is a host with its port, a cause or another column', () => {
+    for (const rest of ['@hsm.example.com:2223', ':CKR_PIN_INCORRECT', '\tC_Login', '\tslot1=up']) {
       assert.equal(
-        maskSecrets(`bad credentials app:hunter22@${rest}`),
-        `bad credentials app:****@${rest}`,
+        maskSecrets(`bad credentials app:hunter22${rest}`),
+        `bad credentials app:****${rest}`,
       );
     }
   });
