@@ -1,4 +1,4 @@
-import { maskRecordLine } from '../../text/recordSecrets';
+import { maskRecordLine } from '../../containers/json/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine, decodeRecord, mayContinue } from '../lines/decodeClientLine';

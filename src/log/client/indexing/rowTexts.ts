@@ -1,4 +1,4 @@
-import { maskRecord, maskRecordLine, type QuotedLine } from '../../text/recordSecrets';
+import { maskRecord, maskRecordLine, type QuotedLine } from '../../containers/json/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { clientOutcome } from '../lineRoles';
 import type { ClientLine } from '../lines/clientLine';

@@ -3,7 +3,7 @@ import { findClientMessage } from '../reference/messages';
 import { answerText, isFailedAnswer } from './cliAnswers';
 import type { JsonLayout } from './fileHead';
 import type { PrecedingContext } from './lineContext';
-import { maskRecordLine } from '../../text/recordSecrets';
+import { maskRecordLine } from '../../containers/json/recordSecrets';
 import { parseClientLine } from './lineForms';
 import { judgeLine, type PrintedRecord } from './recordVerdict';
 import { unwrapRecords } from './wrappedRecords';

@@ -1,5 +1,6 @@
 /** What the members of a JSON record mean. */
 import { parseJsonTree, type JsonNode } from '../../containers/json/jsonTree';
+import { findSecretValues } from '../../containers/json/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
 import { looksLikeClientLog } from './looksLikeClientLog';
@@ -61,6 +62,7 @@ export interface RecordMember {
   readonly isString: boolean;
   /** Whether it is in an array. */
   readonly isListed: boolean;
+  readonly isSecret: boolean;
   /** 0 for the record's own members. */
   readonly depth: number;
   /** Caches `isClientText()`, which is slow. */
@@ -92,6 +94,8 @@ const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
 /** Parses a record, a document of records, or any part of either. */
 export function parseJsonRecord(json: string): JsonRecord {
   const textOf = ({ start, end }: JsonNode): string => json.slice(start, end);
+  const tree = parseJsonTree(json);
+  const secrets = new Set(findSecretValues(json, tree));
 
   function read(node: JsonNode): JsonRecord {
     const record: JsonRecord = { text: textOf(node), members: [], nested: [] };
@@ -116,8 +120,11 @@ export function parseJsonRecord(json: string): JsonRecord {
     if (role === 'ignored') return;
     const isString =
       kind === 'string' || (kind === 'literal' && isUnquotedLine(json, start, node.end));
-    if (isString || kind === 'literal')
-      record.members.push({ name, role, value: textOf(node), start, isString, isListed, depth });
+    if (isString || kind === 'literal') {
+      const value = textOf(node);
+      const isSecret = secrets.has(node);
+      record.members.push({ name, role, value, start, isString, isListed, isSecret, depth });
+    }
     for (const child of children) {
       if (role === 'copies' && child.kind === 'array') continue;
       const isLeaf = child.children.length === 0;
@@ -139,7 +146,7 @@ export function parseJsonRecord(json: string): JsonRecord {
     }
   }
 
-  return read(parseJsonTree(json));
+  return read(tree);
 }
 
 /** The role of a member, given the name and role of the object that has it. */
@@ -208,7 +215,9 @@ export function findMainMessage({ members }: JsonRecord): RecordMember | undefin
     own.find((one) => one.role === 'message' && one.value !== '') ??
     own.find((one) => one.role !== 'body') ??
     own[0] ??
-    members.find(({ role, isString }) => isString && (role === 'line' || role === 'message'))
+    members.find(
+      (one) => one.isString && !one.isSecret && (one.role === 'line' || one.role === 'message'),
+    )
   );
 }
 

@@ -39,9 +39,10 @@ export function hasHeader({ name, value }: RecordMember): boolean {
   return /\p{L}{4}/u.test(stripHeaderTime(value)) && maskSecrets(sample) === sample;
 }
 
-/** Whether it has one of the client's known messages, although it may not name the HSM. */
-export function isKnownError({ value }: RecordMember): boolean {
-  return value.includes(' ') && findClientMessage(value) !== undefined;
+/** Like `isClientText`, but also accepts a known message that does not name the HSM. */
+export function isFromClient(member: RecordMember): boolean {
+  const { value } = member;
+  return isClientText(member) || (value.includes(' ') && findClientMessage(value) !== undefined);
 }
 
 /** Whether it is a code or function of PKCS #11, or the address of an HSM. These cannot be secret. */

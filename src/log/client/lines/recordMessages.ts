@@ -3,7 +3,7 @@ import { unescapeJson } from '../../containers/json/jsonTree';
 import { announcesSecret, maskSecrets } from '../../text/secrets';
 import { hasHsmName } from './errorForms';
 import { findMainMessage, isMessage, type JsonRecord, type RecordMember } from './jsonRecord';
-import { hasHeader, isClientText, isErrorWithName, isKnownError } from './recordMembers';
+import { hasHeader, isErrorWithName, isFromClient } from './recordMembers';
 
 export interface RecordMessage {
   readonly member: RecordMember;
@@ -37,10 +37,12 @@ export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
 
 function isShown(member: RecordMember, main: RecordMember | undefined): boolean {
   const { name, role, value, depth, isListed } = member;
+  // Apart from its name or option, a password would not be masked.
+  if (member.isSecret && member !== main) return isFromClient(member);
   if (member === main || isAboutClient(member)) return true;
   const isError = role === 'error' && !isListed && (name !== 'reason' || depth < 2);
-  // Without a message, any member may say what happened.
-  if (main === undefined) return isError || isHsmSentence(value) || hasHeader(member);
+  // Without a message, any member may hold a logger's line.
+  if (main === undefined) return isError || hasHeader(member);
   if (isError) return !/^\{|\\n./.test(value);
   return !isListed && depth <= main.depth && (role === 'line' || name === 'msg');
 }
@@ -49,11 +51,7 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
 export function isAboutClient(member: RecordMember): boolean {
   const { role, value } = member;
   const isText = role === 'line' || role === 'message' || role === 'error';
-  return isClientText(member) || isKnownError(member) || (isText && isHsmSentence(value));
-}
-
-function isHsmSentence(value: string): boolean {
-  return value.includes(' ') && hasHsmName(value);
+  return isFromClient(member) || (isText && value.includes(' ') && hasHsmName(value));
 }
 
 /** Makes one line of a message and its errors. It keeps the place of the member that reports the failure. */
@@ -67,7 +65,7 @@ function joinErrors(
   if (others.some(({ member }) => member.role === 'line' && isMessage(member))) return undefined;
   if (!messages.every(({ member, text }) => isJoinable(text) && !hasHeader(member)))
     return undefined;
-  const known = messages.filter(({ member }) => isClientText(member) || isKnownError(member));
+  const known = messages.filter(({ member }) => isFromClient(member));
   if (known.length > 1) return undefined;
   const { member } = known[0] ?? [first, ...others].find(({ text }) => hasHsmName(text)) ?? first;
   const added = others.map((one) => one.member);

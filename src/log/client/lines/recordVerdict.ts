@@ -1,6 +1,6 @@
 /** Whether a JSON record is a failure of the client, however it was saved. */
 import { unescapeJson } from '../../containers/json/jsonTree';
-import type { UnmaskedLine } from '../../text/recordSecrets';
+import type { UnmaskedLine } from '../../containers/json/recordSecrets';
 import { lineRoleOf, type LineRole } from '../lineRoles';
 import { hasHsmName, isErrorLevel, isErrorText, mayReportError } from './errorForms';
 import {

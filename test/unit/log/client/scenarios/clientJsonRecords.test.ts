@@ -49,6 +49,7 @@ describe('the verdict on a JSON record', () => {
     'a nested list has a known error': { ...error, call: { err: [message] } },
     'quoted JSON has a known error': { ...error, data: JSON.stringify({ detail }) },
     'it has no level, but a known error': { time, message: 'No luck', error: { Message: detail } },
+    'a known error has the name of a secret': { ...error, credentials: { check: detail } },
     'its provider is named': { ...error, provider: 'Cavium' },
     'the name of a member names the HSM': { ...error, hsmConnected: false },
     'a frame names the HSM': { ...error, thrown: { message: 'Gone', extendedStackTrace: frames } },
@@ -167,6 +168,18 @@ describe('the text that is shown of a JSON record', () => {
     });
   }
 
+  it('is never a secret apart from its name or option', () => {
+    for (const members of [
+      { password: 'my hsm hunter2' },
+      { password: { message: 'hunter2' } },
+      { msg: 'No', credentials: { error: 'app:hunter2' } },
+      { args: ['--password', 'my hsm hunter2'] },
+      { authorization: 'Bearer eyJhHSMx9hunter2' },
+    ])
+      for (const text of wrap({ ...info, ...members }))
+        assert.deepEqual(read(text).texts, [members.msg ?? '(message not shown)'], text);
+  });
+
   it('is every line of the client’s configuration among text', () => {
     const logging = { log_file: '/opt/cloudhsm/run/cloudhsm-pkcs11.log', log_level: 'error' };
     const text = `$ cat cloudhsm-pkcs11.cfg\n${indent({ logging })}`;
@@ -189,23 +202,15 @@ describe('the whole text of a JSON record', () => {
       assert.match(atOnce(indexClientLog(text)).recordText(0)!, /"pin": ?\*{4}.*r-81/s, text);
   });
 
-  it('hides a private key in an indented list', () => {
-    const key = [
-      '-----BEGIN PRIVATE KEY-----',
-      'MIIEvQIBADANBgkqhkiG9w0BAQEFAASC',
-      '-----END PRIVATE KEY-----',
-    ];
-    assert.doesNotMatch(
-      atOnce(indexClientLog(indent([{ ...failed, key }]))).recordText(0)!,
-      /MIIE/,
-    );
-  });
-
   it('hides a password whose clue is in another string', () => {
     for (const members of [
       { cmd: ['loginHSM', 'CO', 'admin', 'hunter2'] },
       { password: ['hunter2'] },
       { password: { value: 'hunter2' } },
+      { credentials: { user: 'app', value: 'hunter2' } },
+      { request: JSON.stringify({ credentials: { user: 'the app', value: 'hunter2' } }) },
+      { env: [{ name: 'HSM_PASSWORD', type: 'PLAINTEXT', value: 'hunter2' }] },
+      { key: ['-----BEGIN PRIVATE KEY-----', 'MIIEvQIBADANBgkqhunter2BAQEFAASC'] },
       { lib: '/opt/cloudhsm/lib/libcloudhsm_pkcs11.so', user: 'app:hunter2' },
     ])
       for (const text of wrap({ ...failed, ...members }))

@@ -1,0 +1,86 @@
+import { addMasks, findMaskedRanges, mask, maskQuotedStrings } from '../../text/quotedSecrets';
+import { clue, name } from '../../text/secretPatterns';
+import { library, maskSecrets, maskWithPins, nextMaskContext } from '../../text/secrets';
+import { parseJsonTree, type JsonNode } from './jsonTree';
+
+export interface UnmaskedLine {
+  text: string;
+  /** Whether its record names a PKCS #11 library, which makes `user:password` a secret in each member. */
+  isBesideLibrary?: boolean | undefined;
+}
+
+/** A line that a JSON record has in one of its strings. */
+export interface QuotedLine extends UnmaskedLine {
+  /** The `nextMaskContext` of the line above it, which may be in another record. */
+  readonly above: string | undefined;
+}
+
+const secretName = new RegExp(`${name}$`, 'i');
+const word = /[^\s"]+/g;
+const lineBreak = /[\r\n]\s*/g;
+const nameEnd = /(?<=\w)" ?: +/g;
+const memberEnd = /,(?="[^"]{1,64}":)/g;
+/** How many wrappers' escapes are read. A limit keeps the time linear. */
+const maxDepth = 4;
+
+/** Masks a JSON record. A word that is masked in one of its lines is masked in it too, although it may lack the clue. */
+export function maskRecord(saved: string, lines: readonly QuotedLine[]): string {
+  // A mask runs up to the next space, so there is one after each member and none within it.
+  const json = saved.replace(lineBreak, '');
+  const spaced = json.replace(nameEnd, '":').replace(memberEnd, '$& ');
+  const asText = library.test(saved) ? maskWithPins(spaced, maskSecrets) : maskSecrets(spaced);
+  const result = addMasks(spaced, asText, findMaskedRanges(spaced, maskNested(spaced, maskValues)));
+  const masked = result === spaced ? json : result;
+  const hidden = new Set(lines.flatMap(findMaskedWords));
+  const maskWords = (text: string) => text.replace(word, (one) => (hidden.has(one) ? mask : one));
+  return hidden.size === 0 ? masked : maskNested(masked, maskWords);
+}
+
+/** The values that are secret by their place: under a secret's name, in its entry, or in a list after an option or a key's first line. */
+export function findSecretValues(json: string, tree?: JsonNode): readonly JsonNode[] {
+  const textOf = ({ kind, start, end }: JsonNode): string =>
+    kind === 'string' ? json.slice(start, end) : '';
+
+  function find(node: JsonNode, isSecret: boolean): readonly JsonNode[] {
+    if (node.children.length === 0) return isSecret ? [node] : [];
+    const isEntry = node.children.some(
+      (one) => /(?:name|key)$/i.test(one.name ?? '') && secretName.test(textOf(one)),
+    );
+    let above: string | undefined;
+    return node.children.flatMap((child) => {
+      const { name = '' } = child;
+      const line = name === '' ? textOf(child) : '';
+      const isAnnounced = above !== undefined && maskSecrets(line, above) !== maskSecrets(line);
+      // What follows `-p` may be a port.
+      above = line === '-p' ? undefined : nextMaskContext(line, above);
+      const isNamed = secretName.test(name) || (isEntry && /value$/i.test(name));
+      return find(child, isSecret || isNamed || isAnnounced);
+    });
+  }
+
+  return clue.test(json) ? find(tree ?? parseJsonTree(json), false) : [];
+}
+
+export function maskRecordLine({ text, isBesideLibrary }: UnmaskedLine, above?: string): string {
+  const maskOthers = (line: string): string => maskSecrets(line, above);
+  return isBesideLibrary === true ? maskWithPins(text, maskOthers) : maskOthers(text);
+}
+
+function findMaskedWords(line: QuotedLine): readonly string[] {
+  const masked = maskRecordLine(line, line.above);
+  if (masked === line.text) return [];
+  const kept = new Set(masked.match(word));
+  return line.text.match(word)?.filter((one) => !kept.has(one)) ?? [];
+}
+
+function maskValues(json: string): string {
+  const ranges = findSecretValues(json).map(({ start, end }) => [start, end] as const);
+  return addMasks(json, json, ranges);
+}
+
+/** Applies a mask to JSON, and to the JSON that it quotes. */
+function maskNested(json: string, maskText: (text: string) => string, depth = 0): string {
+  return maskQuotedStrings(json, maskText(json), (inner, hadEscapes) =>
+    hadEscapes && depth < maxDepth ? maskNested(inner, maskText, depth + 1) : inner,
+  );
+}
