@@ -1,3 +1,4 @@
+import { getOrAdd } from '../../collections/maps';
 import { maskRecord, maskRecordLine, type QuotedLine } from '../../containers/json/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { clientOutcome } from '../lineRoles';
@@ -94,8 +95,8 @@ export class ClientRowTexts {
   private length = 0;
   private records: readonly WrappedRecord[] = [];
   private next = '';
-  /** The last result of `recordText`, which each row of a record may ask for. */
-  private masked: { readonly record: string; readonly text: string } | undefined;
+  /** The results of `recordText` for the current line. Each row of a record may ask for one. */
+  private readonly masked = new Map<string, string>();
 
   constructor(
     private readonly ranges: RowRanges,
@@ -129,14 +130,15 @@ export class ClientRowTexts {
   recordText(row: number): string | undefined {
     const { searched } = this.record(row);
     if (searched === undefined) return undefined;
-    if (searched === this.masked?.record) return this.masked.text;
-    const own = this.ranges.parts?.[row] ?? 0;
-    let part = own;
-    while (this.records[part - 1]?.searched === searched) part--;
-    const lines: QuotedLine[] = [];
-    for (let line; (line = this.records[part]) && line.searched === searched; part++)
-      lines.push({ ...line, above: this.contexts.get(row + part - own)?.above });
-    return (this.masked = { record: searched, text: maskRecord(searched, lines) }).text;
+    return getOrAdd(this.masked, searched, () => {
+      const own = this.ranges.parts?.[row] ?? 0;
+      let part = own;
+      while (this.records[part - 1]?.searched === searched) part--;
+      const lines: QuotedLine[] = [];
+      for (let line; (line = this.records[part]) && line.searched === searched; part++)
+        lines.push({ ...line, above: this.contexts.get(row + part - own)?.above });
+      return maskRecord(searched, lines);
+    });
   }
 
   wholeLine(row: number): string {
@@ -158,7 +160,7 @@ export class ClientRowTexts {
       this.length = lengths[row] ?? 0;
       this.records = unwrapRecords(line, layout);
       this.next = next;
-      this.masked = undefined;
+      this.masked.clear();
     }
     return this.records[parts?.[row] ?? 0] ?? { text: '', start: 0, end: 0 };
   }
