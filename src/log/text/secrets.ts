@@ -279,8 +279,8 @@ function continuesValue(line: string, above: string, announced: 'indented' | 'fo
   return !isOther && isIndented(line, column);
 }
 
-/** A shell's or SQL*Plus's second prompt, or the dash of a YAML list. */
-const lineStart = String.raw`^\s*(?:(?:>{1,2}|More\?|\d{1,2}|-)\s+)?`;
+/** A shell's or SQL*Plus's second prompt, or the dash of a YAML list. A code after it is no secret. */
+const lineStart = String.raw`^\s*(?:(?:>{1,2}|More\?|\d{1,2}|-)\s+)?(?!CKR_)`;
 const announcedPatterns: Readonly<Record<Exclude<Announcement, 'indented' | 'folded'>, RegExp>> = {
   // Not an error or a record that follows a command without its argument.
   argument: secretAfter(String.raw`${lineStart}(?!--[a-z]|\{|\d{4}-\d\d-\d\dT)`, ''),

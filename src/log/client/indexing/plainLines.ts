@@ -20,7 +20,8 @@ const clues = [
   // What `looksLikeClientLog` and `unwrapRecords` also look for, a CSV header, an audit event and a piece of a line.
   ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_', 'stdout P ', 'stderr P '],
   // In JSON, a function of PKCS #11 and the levels of an error that have none of `formClues`.
-  ...['"C_', 'el":50', 'el":60', 'el": 50', 'el": 60', ':"err"', ': "err"', '"ftl"', '"alert"'],
+  ...['"C_', 'l":50', 'l":60', 'l": 50', 'l": 60', ':"err"', ': "err"', '"ftl"', '"alert"'],
+  ...['"eror"', 'l":"50"', 'l":"60"', 'l":"e"', 'l":"f"'],
 ];
 
 const errorLevels = ['erro', 'err]', 'ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'];

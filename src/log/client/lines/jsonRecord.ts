@@ -9,7 +9,7 @@ import { looksLikeClientLog } from './looksLikeClientLog';
 const memberPaths = {
   time: '@timestamp timestamp time ts @t asctime date datetime timeMillis epochSecond __REALTIME_TIMESTAMP',
   level:
-    'level levelname level_name lvl logLevel severity severityText severity_text log.level @l @level',
+    'level levelname level_name levelStr lvl logLevel severity severityText severity_text log.level @l @level',
   /** Best first: the replicas of a pod have the same container name. */
   source:
     '@logStream logStream logStreamName container_id containerId docker_id dockerId pod pod_name podName container container_name containerName hostname _hostname',
@@ -90,6 +90,8 @@ export const timeValue = String.raw`\d{10,19}(?:\.\d{1,9})?(?![\d-])|\d{4}-\d\d-
 const timeStart = new RegExp(`^(?:${timeValue})`);
 /** A word, one of pino's numbers, or syslog's number for notice, info or debug. */
 const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
+/** These may be a setting or a rating, so they are the level only beside the message, and without another one there. */
+const looseLevel = /^(?:logLevel|severity)$/i;
 
 /** Parses a record, a document of records, or any part of either. */
 export function parseJsonRecord(json: string): JsonRecord {
@@ -173,27 +175,27 @@ export function listMembers({ members, nested }: JsonRecord): readonly RecordMem
   return nested.length === 0 ? members : members.concat(nested.flatMap(listMembers));
 }
 
-/** The first of the least nested members that have this role and whose value matches `form`. */
-function findMember(
-  { members }: JsonRecord,
-  role: MemberRole,
-  form: RegExp,
-): RecordMember | undefined {
+/** The first of the least nested members that are wanted. */
+function findMember({ members }: JsonRecord, isWanted: (member: RecordMember) => boolean) {
   let best: RecordMember | undefined;
-  for (const one of members)
-    if (one.role === role && one.depth < (best?.depth ?? Infinity) && form.test(one.value))
-      best = one;
+  for (const one of members) if (one.depth < (best?.depth ?? Infinity) && isWanted(one)) best = one;
   return best;
 }
 
 export function findRecordTime(record: JsonRecord): RecordMember | undefined {
-  return findMember(record, 'time', timeStart);
+  return findMember(record, ({ role, value }) => role === 'time' && timeStart.test(value));
 }
 
 /** Serilog's compact form, whose time is `@t`, leaves out the level Information. */
 export function findRecordLevel(record: JsonRecord): string | undefined {
-  const level = findMember(record, 'level', levelValue)?.value;
-  return level ?? (record.members.some(({ name }) => name === '@t') ? 'info' : undefined);
+  const isLevel = ({ role, value }: RecordMember) => role === 'level' && levelValue.test(value);
+  let level = findMember(record, isLevel);
+  if (level !== undefined && looseLevel.test(level.name)) {
+    const { depth } = level;
+    const other = findMember(record, (one) => isLevel(one) && !looseLevel.test(one.name));
+    if (other?.depth === depth || depth > (findMainMessage(record)?.depth ?? depth)) level = other;
+  }
+  return level?.value ?? (record.members.some(({ name }) => name === '@t') ? 'info' : undefined);
 }
 
 export function findRecordSource({ members }: JsonRecord): string | undefined {

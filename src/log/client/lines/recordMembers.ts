@@ -22,6 +22,7 @@ export function isClientText(member: RecordMember): boolean {
 function hasClientText(member: RecordMember): boolean {
   const { role, value } = member;
   if ((role === 'time' && value.length <= maxTimeLength) || !prose.test(value)) return false;
+  if (/\bC_[A-Z][a-z]\w+ failed/.test(value)) return true;
   if (role === 'trace' && findClientMessage(value) !== undefined) return true;
   return looksLikeClientLog(value) || (value.includes('\\') && hasClientMark(unescapeJson(value)));
 }
@@ -42,7 +43,7 @@ export function hasHeader({ name, value }: RecordMember): boolean {
 /** Like `isClientText`, but also accepts a known message that does not name the HSM. */
 export function isFromClient(member: RecordMember): boolean {
   const { value } = member;
-  return isClientText(member) || (value.includes(' ') && findClientMessage(value) !== undefined);
+  return isClientText(member) || (/[ "]/.test(value) && findClientMessage(value) !== undefined);
 }
 
 /** Whether it is a code or function of PKCS #11, or the address of an HSM. These cannot be secret. */

@@ -1,6 +1,7 @@
 /** What is shown of a JSON record. Its other members may be cookies or tokens, which masking does not recognise. */
 import { unescapeJson } from '../../containers/json/jsonTree';
 import { announcesSecret, maskSecrets } from '../../text/secrets';
+import { failedAnswer } from './cliAnswers';
 import { hasHsmName } from './errorForms';
 import { findMainMessage, isMessage, type JsonRecord, type RecordMember } from './jsonRecord';
 import { hasHeader, isErrorWithName, isFromClient } from './recordMembers';
@@ -26,10 +27,15 @@ export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
   const stored = main?.value.startsWith('{') ? unescapeJson(main.value) : '';
   const copies = new Set(stored.match(/"[^"\\]*(?:\\.[^"\\]*)*"?/g));
   const messages: RecordMessage[] = [];
-  for (const member of record.members) {
+  // An application may log an answer of the CloudHSM CLI as an object.
+  const hasAnswer = record.text.includes('error_code') && failedAnswer.test(record.text);
+  for (const [at, member] of record.members.entries()) {
     const { name, value, isString } = member;
     if (!isString || value === '' || copies.has(`"${value}"`)) continue;
-    if (isShown(member, main)) messages.push({ member, text: unescapeJson(value) });
+    const code = hasAnswer && name === 'data' ? record.members[at - 1] : undefined;
+    if (code?.name === 'error_code')
+      messages.push({ member, text: `{"error_code":${code.value},"data":"${value}"}` });
+    else if (isShown(member, main)) messages.push({ member, text: unescapeJson(value) });
     else if (isErrorWithName(member)) messages.push({ member, text: `"${name}": "${value}"` });
   }
   return joinErrors(messages, main) ?? messages;

@@ -27,6 +27,7 @@ export interface PrintedRecord extends UnmaskedLine {
 
 /** Inside a path, a bucket, a thread or a token, these letters say nothing about an error. */
 const hsmInWord = /(?<!cloud)(?:(?<=[\w/.@=+-])hsm|hsm(?!s?(?![\w/@=+-]|\.\w)))/gi;
+const errorName = /^(?:[A-Z]+(?:_[A-Z]+)+|[\w.]+(?:Error|Exception))$/;
 const loggerRoles = new Set(['level', 'logger', 'error', 'trace']);
 
 /** Whether it only stores a line, so that its other members are a shipper's and say nothing about that line. */
@@ -69,7 +70,7 @@ function isHsmError(record: JsonRecord, lines: readonly PrintedRecord[]): boolea
   const isNamed =
     members.some(isFact) ||
     (hasHsmName(text) &&
-      (listMembers(record).some(namesHsm) || hasHsmName(text.match(/"\w+" ?:/g)?.join() ?? '')));
+      (listMembers(record).some(namesHsm) || hasHsmName(text.match(/"[\w.]+" ?:/g)?.join() ?? '')));
   if (!isNamed) return false;
   // A level may have a name that the table lacks.
   const isLevel = ({ value, depth }: RecordMember): boolean =>
@@ -92,6 +93,7 @@ function isHsmMember(member: RecordMember, level = ''): boolean {
   if (role === 'source' || role === 'origin' || (role && name === 'name' && /^\d/.test(level)))
     return false;
   if (isFact(member) || isClientText(member)) return true;
-  const isWhole = role === 'logger' || role === 'trace';
+  const isWhole =
+    role === 'logger' || role === 'trace' || role === 'error' || errorName.test(value);
   return hasHsmName(isWhole ? value : unescapeJson(value).replace(hsmInWord, ''));
 }

@@ -4,7 +4,8 @@
  */
 import * as l10n from '@vscode/l10n';
 import { countLines } from '../../text/countLines';
-import { library } from '../../text/secrets';
+import { announcesSecret, library } from '../../text/secrets';
+import { findClientMessage } from '../reference/messages';
 import { findCopiedLines } from './copiedLines';
 import { isErrorText, mayReportError } from './errorForms';
 import { isLogRecord, type JsonLayout } from './fileHead';
@@ -51,8 +52,10 @@ export interface WrappedRecord extends PrintedRecord {
 const jsonStart = new RegExp(String.raw`^[\s[,]*(?:\{\s*)?"[^"]{1,64}"\s*:|^${lokiEntry}`);
 const memberStart = new RegExp(`^(?!${quotedText})"`);
 /** What a runtime puts after its time: nothing, a stream, or a host and a program. */
-const runtimePrefix = /^(?:[a-zA-Z]*[^\sa-zA-Z]\S*|(?![A-Z][a-z]+ )\S+ +\S*[:|])?$/;
-const levelWord = /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=/;
+const runtimePrefix =
+  /^(?:[a-zA-Z]*[^\sa-zA-Z]\S*|(?![A-Z][a-z]+ )\S+ +\S*[:|])?$| std(?:out|err) F$/;
+const levelWord =
+  /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=|[ [](?:VRB|DBG|INF|WRN)\]|(?<![^\s[])(?:debug|info|warn)[:\t\]]/;
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
 const ownLevel =
   /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s\s|\t| at |Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
@@ -167,7 +170,11 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
   const isPart = (one: JsonRecord) =>
     own.length > 0 && !(findMainMessage(one) && findRecordTime(one));
   const nested = record.nested
-    .map((one) => (isPart(one) ? (isStored ? [] : unwrapPart(one)) : unwrapJson(one)))
+    .map((one) =>
+      isPart(one)
+        ? unwrapPart(one, isStored ? main?.value.slice(0, 1 << 14) : '')
+        : unwrapJson(one),
+    )
     .filter((some) => some.length > 0);
   // The first of a list of errors belongs to the message.
   if (own.length === 0 && nested[0]?.[0] !== undefined) nested[0][0].level ??= level;
@@ -194,9 +201,13 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
 }
 
 /** Of an element of a list in a logger's record, such as an exception or a frame, only the client's lines are shown. */
-function unwrapPart(part: JsonRecord): WrappedRecord[] {
-  const shown = chooseMessages(part).filter(({ member }) => isAboutClient(member));
-  return [...splitMessages(shown), ...part.nested.flatMap(unwrapPart)];
+function unwrapPart(part: JsonRecord, storedLine = ''): WrappedRecord[] {
+  // A shipper may list what it has taken from the line that it stores.
+  if (storedLine.startsWith('{')) return [];
+  const shown = chooseMessages(part).filter(
+    ({ member }) => isAboutClient(member) && !storedLine.includes(member.value),
+  );
+  return [...splitMessages(shown), ...part.nested.flatMap((one) => unwrapPart(one, storedLine))];
 }
 
 /** The lines of the members that are shown, without copies. */
@@ -208,8 +219,8 @@ function splitMessages(
   const lead = messages.find(({ member }) => member === main) ?? messages[0];
   const members = messages.map(({ member, text }) => {
     const { start, value, role } = member;
-    // JSON in another member may be a request, with its cookies.
-    const mayBeRequest = member !== main && text.startsWith('{');
+    // JSON in another member may be a request, with its cookies, unless the CloudHSM CLI has answered with it.
+    const mayBeRequest = member !== main && /^\{(?!\s+"error_code" ?: ?\d+,\s+"data")/.test(text);
     const records = splitMessage(text, start, start + value.length, mayBeRequest);
     const [first] = records;
     if (first === undefined) return records;
@@ -267,12 +278,13 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   const isContainer = cell === undefined && isContainerRecord(record);
   const hasOtherText = !isContainer && record.members.some(({ name }) => name === '');
   const isWhole = hasOtherText || isAnswer(json, record) || !isRecord(record);
-  if ((isWhole && cell === undefined) || looksLikeClientLog(prefix) || isErrorText(prefix))
-    return undefined;
+  if ((isWhole && cell === undefined) || isErrorText(prefix)) return undefined;
+  if (looksLikeClientLog(prefix) || findClientMessage(prefix) !== undefined) return undefined;
   const records = isWhole ? addOrigin(splitMergedRecords(json.trim()), record) : unwrapJson(record);
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
   const isLogged = findRecordTime(record) !== undefined && findRecordLevel(record) !== undefined;
-  const isSentence = cell === undefined && !runtimePrefix.test(stripHeaderTime(prefix).trim());
+  const isRuntime = runtimePrefix.test(stripHeaderTime(prefix).trim()) && !announcesSecret(prefix);
+  const isSentence = cell === undefined && !isRuntime;
   if (records.length === 0 || (isSentence && !isShipped && !isLogged)) return undefined;
   const hasLibrary = library.test(prefix);
   for (const one of records) {

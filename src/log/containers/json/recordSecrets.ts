@@ -43,17 +43,20 @@ export function findSecretValues(json: string, tree?: JsonNode): readonly JsonNo
 
   function find(node: JsonNode, isSecret: boolean): readonly JsonNode[] {
     if (node.children.length === 0) return isSecret ? [node] : [];
+    const isPair = node.kind === 'array' && node.children.length === 2;
     const isEntry = node.children.some(
-      (one) => /(?:name|key)$/i.test(one.name ?? '') && secretName.test(textOf(one)),
+      (one, at) =>
+        (isPair ? at === 0 : /(?:name|key)$/i.test(one.name ?? '')) && secretName.test(textOf(one)),
     );
     let above: string | undefined;
-    return node.children.flatMap((child) => {
+    return node.children.flatMap((child, at) => {
       const { name = '' } = child;
       const line = name === '' ? textOf(child) : '';
       const isAnnounced = above !== undefined && maskSecrets(line, above) !== maskSecrets(line);
       // What follows `-p` may be a port.
       above = line === '-p' ? undefined : nextMaskContext(line, above);
-      const isNamed = secretName.test(name) || (isEntry && /value$/i.test(name));
+      const isNamed =
+        secretName.test(name) || (isEntry && (isPair ? at === 1 : /value$/i.test(name)));
       return find(child, isSecret || isNamed || isAnnounced);
     });
   }

@@ -13,6 +13,7 @@ const time = '2026-03-02T09:01:00.000Z';
 const timeMs = Date.parse(time);
 const message = 'C_Sign failed: CKR_DEVICE_ERROR';
 const detail = 'Incorrect authentication credentials.';
+const lockedUser = 'com.amazonaws.cloudhsm.jce.jni.exception.AccountLockedException';
 const failed = { time, level: 'error', message };
 const indent = (value: object): string => JSON.stringify(value, undefined, 2);
 
@@ -50,6 +51,29 @@ describe('the verdict on a JSON record', () => {
     'quoted JSON has a known error': { ...error, data: JSON.stringify({ detail }) },
     'it has no level, but a known error': { time, message: 'No luck', error: { Message: detail } },
     'a known error has the name of a secret': { ...error, credentials: { check: detail } },
+    'the code of its error names the HSM': { ...error, code: 'HSM_UNAVAILABLE' },
+    'a later line of its error names the HSM': { ...error, error: 'Gone\nHsmPool is empty' },
+    'a name with a dot names the HSM': { ...error, 'hsm.slot': 1 },
+    'a setting comes before its level': { logLevel: 'info', ...error, msg: 'HSM is gone' },
+    'a rating comes before its level': { severity: 'low', ...error, msg: 'HSM is gone' },
+    'its only level is a setting': {
+      time,
+      config: { logLevel: 'debug' },
+      msg: 'cannot reach the HSM',
+    },
+    'log4js lists a failed call': {
+      time,
+      data: ['C_SignInit failed', { rv: 6 }],
+      level: { levelStr: 'ERROR' },
+    },
+    'Loguru has a code in a list': {
+      text: '2026-03-02 09:01:00.000 | ERROR    | app:sign:20 - No luck\n',
+      record: { extra: { errors: ['timed out', 'CKR_DEVICE_ERROR'] }, message: 'No luck' },
+    },
+    'a shipper lists the codes of its line': {
+      _raw: `${time} ERROR ${message}`,
+      codes: ['C_Sign', 'CKR_DEVICE_ERROR'],
+    },
     'its provider is named': { ...error, provider: 'Cavium' },
     'the name of a member names the HSM': { ...error, hsmConnected: false },
     'a frame names the HSM': { ...error, thrown: { message: 'Gone', extendedStackTrace: frames } },
@@ -121,6 +145,7 @@ describe('the verdict on a JSON record', () => {
     'its error is none': { ...warning, logger: 'hsm', error: 'none' },
     'a warning only has a reason': { ...warning, logger: 'hsm', reason: 'scheduled' },
     'an info record has another error': { ...info, msg: 'cannot reach the HSM', error: 'No luck' },
+    'only a setting says error': { logLevel: 'error', ...info, msg: 'HSM is configured' },
     'its level is FINE': { ...error, level: 'FINE', msg: 'cannot open HSM session' },
     'Serilog has left out its level': { '@t': time, '@mt': 'HSM key not found' },
     'it is information of .NET': { time, LogLevel: 'Information', Message: 'HSM key not found' },
@@ -206,6 +231,7 @@ describe('the whole text of a JSON record', () => {
     for (const members of [
       { cmd: ['loginHSM', 'CO', 'admin', 'hunter2'] },
       { password: ['hunter2'] },
+      { form: [['password', 'hunter2']] },
       { password: { value: 'hunter2' } },
       { credentials: { user: 'app', value: 'hunter2' } },
       { request: JSON.stringify({ credentials: { user: 'the app', value: 'hunter2' } }) },
@@ -237,6 +263,37 @@ describe('a failure in a JSON record', () => {
     const line = (file: string) =>
       `${JSON.stringify({ ...failed, message: undefined, msg: 'No', file })}\n`;
     assert.deepEqual(read(line('keys.p12').repeat(400) + line('keys.p11')).counts, [1]);
+  });
+
+  it('is found by a rare spelling of its level after many other records', () => {
+    const line = (lvl: unknown, msg: string) => `${JSON.stringify({ time, lvl, msg })}\n`;
+    for (const level of ['eror', 50, '50', 'E'])
+      assert.deepEqual(
+        read(line('info', 'Served').repeat(1500) + line(level, 'Token was removed')).counts,
+        [1],
+      );
+  });
+
+  it('is an answer of the CloudHSM CLI that a member has as an object or as text', () => {
+    const answer = { error_code: 1, data: 'Specified user does not exist' };
+    for (const output of [answer, JSON.stringify(answer), indent(answer)])
+      for (const text of wrap({ ...failed, message: 'No luck', output })) {
+        const { counts, first } = read(text);
+        assert.deepEqual(counts, [1], text);
+        assert.match(first!.line.message, /Specified user/, text);
+      }
+  });
+
+  it('keeps a known exception in quoted JSON', () => {
+    const error = JSON.stringify({ type: lockedUser, message: 'locked' });
+    for (const text of wrap({ ...failed, message: 'No luck', context: { error } }))
+      assert.match(read(text).texts.join(), /AccountLockedException/, text);
+  });
+
+  it('keeps its code below a record that announces a password', () => {
+    const messages = ['Enter password:', 'CKR_DEVICE_ERROR'];
+    for (const text of wrap(...messages.map((one) => ({ ...failed, message: one }))))
+      assert.deepEqual(read(text).texts, messages, text);
   });
 
   it('is not the body of a request that comes before its message', () => {
@@ -319,6 +376,7 @@ describe('a failure beside JSON records', () => {
     'in a line that begins with a quote': `${document}\n"GET /" ${message}\n`,
     'in an answer of the CloudHSM CLI': `${document}\n${indent({ error_code: 1, data: 'No luck' })}\n`,
     'in JSON whose quotes are not escaped': `${time} stdout F {"message":"HSM key "my key" not found"}`,
+    'in a record without its beginning': `e":"${lockedUser}","at":{"level":"ERROR"}}`,
     'after an object': `${time} stdout F {"message":"Signing"} HSM timed out {id=7}`,
     'between two objects of a line': `${time} stdout F {"message":"Started"} ${message} {"a":1}`,
   })) {
@@ -345,6 +403,10 @@ describe('a cookie in a JSON record', () => {
       failed,
       { time, message: 'password=hunter2 was refused: CKR_PIN_INCORRECT' },
     ]).map((text) => text.replace('password=', 'password="')),
+    'a record without its beginning': [`ge":"failed-7","password":{"text":"hunter2"}}`],
+    'a record after two prefixes': [
+      `${time} ecs/pay/1a2b ${time} stdout F ${JSON.stringify({ message, cookie: 'hunter2' })}`,
+    ],
     'a record that is cut off after a prefix': [
       `${time} stdout F ${JSON.stringify({ ...failed, cookie: 'hunter2', id: 7 }).slice(0, -3)}`,
     ],
@@ -491,7 +553,7 @@ describe('a JSON record with its own time and level', () => {
   }
 
   it('stays a part of a line that has a level or an error itself', () => {
-    for (const prefix of ['INFO Received', 'cannot send']) {
+    for (const prefix of ['INFO Received', '[WRN] Slow call', 'info:', 'cannot send']) {
       const line = `${prefix} ${JSON.stringify(failed)}`;
       assert.deepEqual(read(line).texts, [line]);
     }
