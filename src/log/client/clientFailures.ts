@@ -302,15 +302,8 @@ export class ClientFailures {
   }
 
   private countFailure(seen: LazyLine, key: string): CountedFailure {
-    const { line: sample } = seen;
-    const known = this.found.get(key);
-    if (
-      known !== undefined ||
-      this.found.size < maxTracked ||
-      explanationOf(sample) !== undefined
-    ) {
-      return this.count(key, seen);
-    }
+    const hasRoom = this.found.has(key) || this.found.size < maxTracked;
+    if (hasRoom || explanationOf(seen.line) !== undefined) return this.count(key, seen);
     const { kind, level, timeMs, printedTime } = decodeLazyLine(seen).line;
     const message = l10n.t('Other failures, too many to list');
     const other = { kind, level, timeMs, printedTime, message, codes: [], lines: 1 };

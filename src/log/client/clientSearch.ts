@@ -1,4 +1,5 @@
 import { inBatches } from '../collections/batches';
+import { memoize } from '../collections/maps';
 import {
   fragmentTest,
   hasApostrophe,
@@ -191,18 +192,14 @@ function buildTextTest(
 ): (row: number) => boolean {
   const escaped = escapePattern(wanted.slice(0, 256));
   const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
-  const answers = new Map<LinePattern, boolean | 'open'>();
-  const answerOf = (pattern: LinePattern): boolean | 'open' => {
+  const answerOf = memoize((pattern: LinePattern): boolean | 'open' => {
     if (pattern.text === undefined) return 'open';
     const text = fold(pattern.text);
-    const answer =
-      !wanted.includes(anyDigit) && (text.includes(wanted) || (possible.test(text) && 'open'));
-    answers.set(pattern, answer);
-    return answer;
-  };
+    return !wanted.includes(anyDigit) && (text.includes(wanted) || (possible.test(text) && 'open'));
+  });
   return (row) => {
     const pattern = log.pattern(row);
-    const answer = pattern === undefined ? 'open' : (answers.get(pattern) ?? answerOf(pattern));
+    const answer = pattern === undefined ? 'open' : answerOf(pattern);
     return answer === 'open' ? fold(log.searchedText(row)).includes(wanted) : answer;
   };
 }

@@ -105,6 +105,8 @@ export class ClientIndex {
       yield;
     }
     const cursor = new PieceCursor(parts);
+    const pattern = (row: number) =>
+      cursor.read(row, (at, _, part) => part.patterns[part.kinds[at] ?? 0]);
     return {
       length,
       times,
@@ -117,17 +119,13 @@ export class ClientIndex {
       toLead: this.toLead.slice(0, length),
       mentions: this.mentions,
       isMixed: (kind) => mixed.has(kind),
-      pattern: (row) => cursor.read(row, (at, _, part) => part.patterns[part.kinds[at] ?? 0]),
+      pattern,
       line: (row) =>
         cursor.read(row, (at, texts, { form }) =>
           withRowTime(texts.line(at), (times[row] ?? NaN) / 1000, form),
         ),
-      text: (row) =>
-        cursor.read(row, (at, texts, part) => texts.text(at, part.patterns[part.kinds[at] ?? 0])),
-      searchedText: (row) =>
-        cursor.read(row, (at, texts, part) =>
-          texts.searchedText(at, part.patterns[part.kinds[at] ?? 0]),
-        ),
+      text: (row) => cursor.read(row, (at, texts) => texts.text(at, pattern(row))),
+      searchedText: (row) => cursor.read(row, (at, texts) => texts.searchedText(at, pattern(row))),
       recordText: (row) => cursor.read(row, (at, texts) => texts.recordText(at)),
       source: (row) => cursor.read(row, (at, _, part) => part.threads?.[at] ?? 0),
       timeMs: (row) => (Number.isNaN(times[row]) ? undefined : (times[row] ?? 0) / 1000),

@@ -96,9 +96,10 @@ export class LineDecoder {
     let stampOfRecord: ReturnType<typeof createStampReader> | undefined;
     let errors: RecordErrors | undefined;
     return all.map((record, at) => {
+      const { isSibling, start, linesAbove } = record;
       const context = this.contexts.next(record.text);
       let line = decodeRecord(record, at === all.length - 1 ? next : '', context);
-      const isSameRecord = record.isSibling === true || record.start === all[at - 1]?.start;
+      const isSameRecord = isSibling === true || start === all[at - 1]?.start;
       if (!isSameRecord && all.length > 1) errors = new RecordErrors();
       if (errors?.add(line, record) === true) line = { ...line, isEcho: true };
       const source = hasSources ? hashSourceName(record.source) : 0;
@@ -106,15 +107,7 @@ export class LineDecoder {
       if (needsStamp) stampOfRecord ??= createStampReader(text, this.form.clock);
       const stampMs = needsStamp ? toRowTimeMs(stampOfRecord?.(record)) : undefined;
       const timeMs = line.printedTime === undefined ? stampMs : (line.timeMs ?? NaN);
-      return {
-        line,
-        context,
-        source,
-        timeMs,
-        stampMs,
-        isSameRecord,
-        linesAbove: record.linesAbove,
-      };
+      return { line, context, source, timeMs, stampMs, isSameRecord, linesAbove };
     });
   }
 }

@@ -1,3 +1,4 @@
+import { escapePattern } from '../../text/wildcard';
 import { isMessage, isSideMember, parseJsonRecord } from '../lines/jsonRecord';
 import { readLineStamp, toRowTimeMs } from '../lines/lineTimes';
 import { unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
@@ -39,7 +40,6 @@ export class PlainRecords {
 
 /** Matches the records that differ only in their line, their time, their source, which is captured, and ids. */
 function learnShape(json: string, line: WrappedRecord): RegExp {
-  const escape = (text: string): string => text.replace(/\W/g, '\\$&');
   let pattern = '^';
   let end = 0;
   const { members } = parseJsonRecord(json);
@@ -49,12 +49,12 @@ function learnShape(json: string, line: WrappedRecord): RegExp {
     const { start, value, role } = member;
     // Colons divide a value without quotes. If its parts matched them too, a failed match would take exponential time.
     const word = member.isString ? '[^\\s",{[]*' : '[\\w.+-]*';
-    let varying = isSideMember(member) && !value.includes(' ') ? word : escape(value);
+    let varying = isSideMember(member) && !value.includes(' ') ? word : escapePattern(value);
     if (role === 'time') varying = '[\\d TZ:.+-]+';
     else if (role === 'source' && value === line.source) varying = '([!#-~]{1,256})';
     else if (isAlone && isMessage(member) && start === line.start) varying = '[^"]+';
-    pattern += escape(json.slice(end, start)) + varying;
+    pattern += escapePattern(json.slice(end, start)) + varying;
     end = start + value.length;
   }
-  return new RegExp(`${pattern}${escape(json.slice(end))}$`);
+  return new RegExp(`${pattern}${escapePattern(json.slice(end))}$`);
 }

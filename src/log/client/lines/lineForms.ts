@@ -38,13 +38,9 @@ export function parseClientLine(plain: string, next?: string): ClientLine {
   return { ...decodeSdk3Line(rest, next), process: Number(process) };
 }
 
-function matchHeaderStart(line: string, mark: number): RegExpExecArray | null {
-  const start = line.slice(Math.max(0, mark - maxStartLength), mark);
-  return headerStart.exec(start) ?? laterStart.exec(start);
-}
-
 function decodeSdk5Record(line: string, mark: number): ClientLine | undefined {
-  const start = matchHeaderStart(line, mark);
+  const before = line.slice(Math.max(0, mark - maxStartLength), mark);
+  const start = headerStart.exec(before) ?? laterStart.exec(before);
   headerEnd.lastIndex = mark;
   const end = headerEnd.exec(line);
   if (start === null || end === null) return undefined;
@@ -169,8 +165,5 @@ function decodeToolLine(line: string): ClientLine {
     if (parts !== null) return { ...common, ...read(parts) };
   }
   const isCall = common.codes.some(({ set }) => set === 'pkcs11');
-  const call = isCall ? findFailedCall(line) : undefined;
-  return call === undefined
-    ? { ...common, kind: 'other' }
-    : { ...common, kind: 'other', function: call };
+  return { ...common, kind: 'other', function: isCall ? findFailedCall(line) : undefined };
 }

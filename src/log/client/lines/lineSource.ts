@@ -46,9 +46,7 @@ export const sourceKeyOfThread = (key: number): number => key - Math.floor(key);
 
 /** Whether two keys may be of one source: most lines do not name theirs. */
 export function isSameSource(one: number, other: number): boolean {
-  return (
-    sourceKeyOfThread(one) === 0 ||
-    sourceKeyOfThread(other) === 0 ||
-    sourceKeyOfThread(one) === sourceKeyOfThread(other)
-  );
+  const source = sourceKeyOfThread(one);
+  const otherSource = sourceKeyOfThread(other);
+  return source === 0 || otherSource === 0 || source === otherSource;
 }

@@ -11,6 +11,8 @@ export interface Mention {
   readonly timeMs: number | undefined;
 }
 
+type TimedMention = Mention & { readonly timeMs: number };
+
 /** The limit on addresses, and on keys. */
 const maxMentions = 200;
 /** The lines of one failure are written within this many ms. */
@@ -26,10 +28,7 @@ export class ClientMentions {
   /** The last failure with each key handle. */
   readonly keys = new Map<string, Mention>();
   /** The failed logins as the SDK logged them, and as the application did a little later. */
-  private readonly logins: Record<
-    'sdk' | 'application',
-    (Mention & { readonly timeMs: number })[]
-  > = { sdk: [], application: [] };
+  private readonly logins = { sdk: [] as TimedMention[], application: [] as TimedMention[] };
 
   /** @param hasKeys false saves reading the key of each failure in a piece */
   constructor(private readonly hasKeys = true) {}
@@ -55,12 +54,8 @@ export class ClientMentions {
     if (hsm !== undefined && !this.addresses.has(hsm) && this.addresses.size < maxMentions) {
       this.addresses.set(hsm, { line, timeMs });
     }
-    if (
-      key !== undefined &&
-      isFailedRecord(decoded) &&
-      (this.keys.size < maxMentions || this.keys.has(key))
-    )
-      this.keys.set(key, { line, timeMs });
+    const hasRoom = key !== undefined && (this.keys.size < maxMentions || this.keys.has(key));
+    if (hasRoom && isFailedRecord(decoded)) this.keys.set(key, { line, timeMs });
     if (timeMs === undefined || !isFailedLogin(decoded)) return;
     const logins = this.logins[decoded.kind === 'record' ? 'sdk' : 'application'];
     if (Math.abs(timeMs - (logins.at(-1)?.timeMs ?? Infinity)) > sameFailureMs)
@@ -68,7 +63,7 @@ export class ClientMentions {
   }
 
   /** Oldest first. */
-  get failedLogins(): readonly (Mention & { readonly timeMs: number })[] {
+  get failedLogins(): readonly TimedMention[] {
     const { sdk, application } = this.logins;
     return (sdk.length > 0 ? sdk : application).toSorted((one, other) => one.timeMs - other.timeMs);
   }
