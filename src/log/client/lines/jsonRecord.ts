@@ -28,7 +28,7 @@ const memberPaths = {
   message: 'msg event @m @mt renderedMessage messageTemplate',
   /** Where Splunk, Loki and others keep a line. In a record with a message, these may hold a request instead. */
   body: 'full_message short_message localizedMessage textPayload _raw body body.stringValue text line',
-  /** The `message` inside one of these is that error. */
+  /** The `message` inside one of these is that error, and its `cause` is an error too. */
   error:
     'error err errorMessage error_message errorMsg error_msg error.message exception exception.message exc thrown throwable reason',
   /** These count only if they name the HSM or a known error. */
@@ -155,6 +155,7 @@ export function parseJsonRecord(json: string): JsonRecord {
 function findRole(name: string, outer: string, outerRole?: MemberRole): MemberRole | undefined {
   const role = roles.get(name);
   if (outerRole === 'wrapper') return role;
+  if (outerRole === 'error' && name === 'cause') return outerRole;
   const byPath = outerRole && roles.get(`${outer.toLowerCase()}.${name}`);
   // Only the record's own members of these names are its logger.
   const byName = /^(?:name|target|channel)$/.test(name) && outerRole !== 'line' ? undefined : role;

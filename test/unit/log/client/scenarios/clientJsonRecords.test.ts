@@ -170,6 +170,11 @@ describe('the text that is shown of a JSON record', () => {
   for (const [what, record, shown] of [
     ['its message', { ...info, msg: 'Signed' }, 'Signed'],
     ['its error of one line', { ...info, msg: 'No', err: { message: 'Gone' } }, 'No - err: Gone'],
+    [
+      'the cause of its error',
+      { ...info, msg: 'No', thrown: { message: 'Gone', cause: { message: 'Full' } } },
+      'No - thrown: Gone - cause: Full',
+    ],
     ['a note if its message is empty', { ...info, msg: '' }, '(empty message)'],
     [
       'not a request’s body if its message is empty',
