@@ -88,6 +88,16 @@ describe('a cache as an input', () => {
     assert.match((await runOnDisk(['audit', folder.path])).stdout, /part of the cache is damaged/);
   });
 
+  it('reports the false damage that overlapping runs of 0.13.0 left, until its tally is removed', async () => {
+    addFixture('cache-0.13.0');
+    const before = await runOnDisk(['check', folder.path]);
+    assert.match(before.stdout, /Checked 8 events: no errors, no warnings, no notes/);
+    assert.match(before.stderr, /The cache is damaged, .* of hsm-a+\. Restore .+630164de/);
+    for (const file of files(/held-\d+-before-\d+\.damaged$/)) fs.rmSync(file);
+    const after = await runOnDisk(['check', folder.path]);
+    assert.deepEqual([before.code, after.code, after.stdout], [2, 0, before.stdout]);
+  });
+
   it('exits with 2 if an interrupted run left a time range unfetched', async () => {
     addFixture('cache-0.4.0');
     for (const file of files(/801d5408/)) fs.rmSync(file);
