@@ -5,17 +5,20 @@ import * as vscode from 'vscode';
 import { ClientTimeline } from '../../../src/answers/explorerModel/client/clientTimeline';
 import { indexClientLog } from '../../../src/log/client/indexing/clientIndex';
 import { atOnce } from '../../../src/log/collections/slices';
+import { parseSearch } from '../../../src/log/search/parseSearch';
+import { clockOfNow } from '../../../src/log/search/searchTimes';
 import { exploredSources, parseExplorerUri } from '../../../src/vscode/addresses/explorerAddress';
 import {
   type ExplorerSourceHost,
   openExplorerSource,
 } from '../../../src/vscode/explorer/explorerSource';
+import { SavedSearches } from '../../../src/vscode/explorer/savedSearches';
 import { TabStates } from '../../../src/vscode/explorer/tabStates';
 import { ConnectionRetries } from '../../../src/vscode/platform/connectionRetries';
 import { projectRoot } from '../../host/projectPaths';
 
 type Values = Record<string, unknown>;
-type Stored = Record<'workspaceState' | 'globalState', Values>;
+type Stored = Record<'workspaceState' | 'globalState', Values> & { settings?: Values };
 
 function memento(values: Values): vscode.Memento {
   return {
@@ -30,6 +33,12 @@ const tab = { uri: 'cloudhsm:/Mock/cluster-abcdefghijk', column: 1 };
 async function readStored(fixture: string): Promise<Stored> {
   const file = path.join(projectRoot, 'test/fixtures/released', fixture);
   return JSON.parse(await readFile(file, 'utf8')) as Stored;
+}
+
+async function readClientRows(version: string, name: string): Promise<ClientTimeline> {
+  const file = path.join(projectRoot, `test/fixtures/released/clientLogs-${version}`, name);
+  const log = atOnce(indexClientLog(await readFile(file, 'utf8')));
+  return atOnce(ClientTimeline.build([{ log, name }]));
 }
 
 /** Opens the cluster as a new window does, with a source that sends no request. */
@@ -143,13 +152,44 @@ describe('the tabs that version 0.12.0 stored', () => {
 
   for (const name of ['lines.json', 'oneLine.json', 'indented.json', 'app.json']) {
     it(`select the same record of the client log ${name}`, async () => {
-      const file = path.join(projectRoot, 'test/fixtures/released/clientLogs-0.12.0', name);
-      const log = atOnce(indexClientLog(await readFile(file, 'utf8')));
-      const rows = atOnce(ClientTimeline.build([{ log, name }]));
+      const rows = await readClientRows('0.12.0', name);
       const { selected = '' } = states.get({ uri: `${folder}/${name}`, column: 1 })!;
       const position = rows.findById(selected)!;
       assert.equal(rows.idOf(position), selected);
       assert.match(rows.samples[rows.kinds[position]!]!.message, /Incorrect authentication/);
     });
   }
+});
+
+describe('the tabs and searches that version 0.13.0 stored', () => {
+  for (const [name, message] of [
+    ['pino.log', /CKR_PIN_INCORRECT/],
+    ['pinoArray.json', /CKR_PIN_INCORRECT/],
+    // The tab selected the last of four rows of a record that now has one.
+    ['nested.log', /is disconnected/],
+  ] as const) {
+    it(`select the same record of the client log ${name}`, async () => {
+      const { workspaceState } = await readStored('tabs-0.13.0.json');
+      const states = new TabStates(memento(workspaceState), () => [], assert.ifError);
+      const { selected = '' } = states.get({ uri: `file:///tmp/st14/ws/${name}`, column: 1 })!;
+      const rows = await readClientRows('0.13.0', name);
+      const { log, row } = rows.at(rows.findById(selected)!);
+      assert.match(log.recordText(row)!, message);
+    });
+  }
+
+  it('find failures that lack the word “failed”, unless it was saved in quotes', async () => {
+    const { settings } = await readStored('tabs-0.13.0.json');
+    const value = settings!['cloudhsm.savedSearches'];
+    const saved = new SavedSearches({ value, share: () => Promise.resolve() });
+    const rows = await readClientRows('0.13.0', 'pino.log');
+    function findLines(name: string): readonly number[] {
+      const { terms } = parseSearch(saved.suggestions(name)[0]!.insert, clockOfNow(0));
+      const found = atOnce(rows.match(terms));
+      const matches = [...found.keys()].filter((row) => found[row] === 1);
+      return [...new Set(matches.map((row) => rows.logs[0]!.log.lineNumber(row)))];
+    }
+    assert.deepEqual(findLines('Failures'), [1, 2, 3, 4]);
+    assert.deepEqual(findLines('The word'), [3]);
+  });
 });
