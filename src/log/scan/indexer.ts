@@ -60,12 +60,7 @@ export class Indexer {
     this.at = this.inputStart = this.inputEnd = this.pieceStart = from;
   }
 
-  /** The offset indexed so far. */
-  get offset(): number {
-    return this.at;
-  }
-
-  /** The line number at `offset`. */
+  /** The line number at the offset indexed so far. */
   get line(): number {
     return this.lineAt;
   }

@@ -133,7 +133,6 @@ export function referenceValues(): readonly KnownValue[] {
 
 interface NearValue {
   readonly known: KnownValue;
-  readonly typos: number;
   readonly isSlip: boolean;
 }
 
@@ -159,7 +158,7 @@ export function findNearValues(typed: string, values: readonly KnownValue[]): re
       // `app_01` is no misspelling of `app_02`, nor `backup_app` of `lookup_app`.
       const isSibling = typos > 0 && withoutDigits(typed) === withoutDigits(known.value);
       const maxTypos = lower.length < 12 ? 1 : 2;
-      return { known, typos, isSlip: Number.isInteger(typos) && typos <= maxTypos && !isSibling };
+      return { known, isSlip: Number.isInteger(typos) && typos <= maxTypos && !isSibling };
     });
 }
 

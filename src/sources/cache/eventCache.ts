@@ -86,13 +86,12 @@ export class EventCache extends CacheDirectory<EventCacheOptions> {
   async use<Result>(
     key: readonly string[],
     work: (cache: StreamCache) => Promise<Result>,
-    range: MsRange = allTime,
   ): Promise<Result> {
-    const cache = await this.open(key, range);
+    const cache = await this.open(key);
     try {
       return await work(cache);
     } finally {
-      this.release(cache, range);
+      this.release(cache);
     }
   }
 
