@@ -2,7 +2,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import * as l10n from '@vscode/l10n';
-import { getOrAdd, groupBy } from '../../log/collections/maps';
+import { getOrAdd, groupBy, memoize } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
 import { createFileMeter, type UnpackBudget } from '../../sources/files/unpackBudget';
 import { streamOfFileName } from '../../sources/files/pathNames';
@@ -46,8 +46,7 @@ export async function findArchiveCopies(
   const copies = new Map<string, string>();
   if (found.every(({ identity }) => identity?.archive === undefined)) return copies;
   const matches = await matchFiles(found, disk);
-  const roles = new Map<string, Promise<FileRole>>();
-  const roleOf = (file: string) => getOrAdd(roles, file, () => probe(file));
+  const roleOf = memoize(probe);
   // Failed downloads are all alike. They are copies only if names or a log show one folder to be a copy of the other.
   for (const group of groupBy(matches, (match) => rootsOf(match).join('\0')).values()) {
     const [one, other] = rootsOf(group[0]);

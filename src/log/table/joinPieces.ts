@@ -1,4 +1,4 @@
-import { getOrAdd } from '../collections/maps';
+import { memoize } from '../collections/maps';
 import { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 
@@ -44,8 +44,7 @@ export function renumberPart({ piece, rows }: TablePart, vocabulary: Vocabulary)
 
 /** @param lookUp is called once for each distinct number */
 function renumber(column: ArrayLike<number>, lookUp: (number: number) => number): Uint32Array {
-  const known = new Map<number, number>();
-  return new Uint32Array(column).map((number) => getOrAdd(known, number, () => lookUp(number)));
+  return new Uint32Array(column).map(memoize(lookUp));
 }
 
 /**

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { concatArrays } from '../../../log/collections/typedArrays';
 import { shortHsm } from '../../../log/syntax/hsmId';
 import { formatTableCell } from '../../../log/export/decodedCell';
 import { columnTitle, type EventColumn } from '../../../log/export/decodedColumns';
@@ -210,9 +211,7 @@ function includeLockouts(
       first < position && position < last && folds.events.kindAt(position) === line.kind,
   );
   if (lockouts.length === 0) return line;
-  const counted = new Uint32Array(line.counted.length + lockouts.length);
-  counted.set(line.counted);
-  counted.set(lockouts, line.counted.length);
+  const counted = concatArrays(Uint32Array, [line.counted, lockouts]);
   return { counted: counted.toSorted(), rounds: line.rounds + lockouts.length };
 }
 

@@ -1,4 +1,4 @@
-import { getOrAdd, groupBy } from '../../../log/collections/maps';
+import { groupBy, memoize } from '../../../log/collections/maps';
 import { isSameUser, userKey } from '../../../log/table/sender';
 import type { KeyPage, ListedKey, ListingTime, NamedListing } from '../../../log/listings/listing';
 import type { ExactNumber } from '../../../log/text/exactNumber';
@@ -50,9 +50,7 @@ export function compareListings(
   listings: readonly NamedListing[],
 ): readonly ComparedListing[] {
   const end: ListingTime = { from: record.lastUsecs, at: record.lastUsecs, source: 'assumed' };
-  const livingAt = new Map<number, readonly KeyEntry[]>();
-  const living = (at: number): readonly KeyEntry[] =>
-    getOrAdd(livingAt, at, () => listLivingKeys(record, at));
+  const living = memoize((at: number) => listLivingKeys(record, at));
   const lists = new Map<NamedListing, KeyList[]>(listings.map((listing) => [listing, []]));
   const timeOf = ({ listings: [first] }: PageRun): number => (first?.time ?? end).at;
   for (const [at, runs] of groupBy(groupPages(listings), timeOf)) {

@@ -1,4 +1,5 @@
 import type * as vscode from 'vscode';
+import { getOrAdd } from '../../../log/collections/maps';
 import {
   type ChangedForm,
   detectChangedForm,
@@ -37,9 +38,7 @@ const readInPlace = new WeakMap<AuditLog, boolean>();
 
 /** Whether the index has a document's events as the HSM wrote them, so that they can be listed and counted. */
 export function isReadInPlace(log: AuditLog): boolean {
-  const isInPlace = readInPlace.get(log) ?? detectChangedLog(log) === undefined;
-  readInPlace.set(log, isInPlace);
-  return isInPlace;
+  return getOrAdd(readInPlace, log, () => detectChangedLog(log) === undefined);
 }
 
 /** Whether even a single event cannot be read in place. The AWS CLI only adds columns before and after it. */
