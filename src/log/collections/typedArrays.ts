@@ -21,6 +21,13 @@ export function concatArrays<List extends Numbers>(
   return all;
 }
 
+/** The highest value; 0 if there is none. */
+export function highest(values: Uint16Array | Uint32Array): number {
+  let most = 0;
+  for (const value of values) most = Math.max(most, value);
+  return most;
+}
+
 /** A plain `Float64Array` whose elements the compiler knows to be a branded number. */
 export interface Float64ArrayOf<Value extends number> extends Float64Array {
   [index: number]: Value;

@@ -15,7 +15,7 @@ export function hasWildcard({ text, isQuoted }: Pick<TypedValue, 'text' | 'isQuo
   return !isQuoted && text.includes('*');
 }
 
-/** A part of the search text. */
+/** A part of a search or a query document, in character offsets, `to` exclusive. */
 export interface Offsets {
   readonly from: number;
   readonly to: number;

@@ -1,4 +1,5 @@
 import { memoize } from '../collections/maps';
+import { highest } from '../collections/typedArrays';
 import { TablePiece } from '../scan/tablePiece';
 import type { Vocabulary } from '../scan/vocabulary';
 
@@ -77,12 +78,6 @@ export function joinPieces(first: TablePart, second: TablePiece): TablePiece | u
   copyRows(first, joined, 0, 0);
   copyRows({ piece: second, rows: second.rows }, joined, rows, extras);
   return joined;
-}
-
-function highest(column: Uint16Array | Uint32Array): number {
-  let most = 0;
-  for (const value of column) most = Math.max(most, value);
-  return most;
 }
 
 function countExtras({ piece, rows }: TablePart): number {

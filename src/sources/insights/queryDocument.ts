@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { Offsets } from '../../log/search/searchTokens';
 import { printable } from '../../log/text/printable';
 import { ambiguousTimeMessage } from '../../log/time/ambiguousTimes';
 import { parseTypedRange, type ReferenceTimes } from '../model/rangeChoice';
@@ -20,12 +21,6 @@ import { logGroupNameOf } from '../model/arn';
  */
 export const headerKeys = ['connection', 'log groups', 'range', 'limit'] as const;
 export type HeaderKey = (typeof headerKeys)[number];
-
-/** Character offsets in a document, `to` exclusive. */
-export interface Offsets {
-  readonly from: number;
-  readonly to: number;
-}
 
 /** A trimmed header value. */
 export interface HeaderValue {

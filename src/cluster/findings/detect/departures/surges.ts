@@ -1,6 +1,7 @@
 import { inBatches } from '../../../../log/collections/batches';
 import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import type { Steps } from '../../../../log/collections/slices';
+import { highest } from '../../../../log/collections/typedArrays';
 import { dayUsecs } from '../../../../log/time/units';
 import type { ActRange } from '../../activity/activity';
 import type { AuditContext } from '../../activity/auditContext';
@@ -45,7 +46,7 @@ export function* findSurges(
   const timeAt = (index: number): number => times[index] ?? Infinity;
   /** The first item that is at least a window after another. */
   const after = (index: number): number => firstAtLeast(times, timeAt(index) + window);
-  const later = once(() => largest(sizes.subarray(firstAtLeast(times, pastFromUsecs + window))));
+  const later = once(() => highest(sizes.subarray(firstAtLeast(times, pastFromUsecs + window))));
   /** The sizes of the windows, with those of earlier surges set to 0. */
   const past = sizes.slice();
   const surges: Surge[] = [];
@@ -64,7 +65,7 @@ export function* findSurges(
     for (let next = at + 1; timeAt(next) <= Math.min(latest, timeAt(last) + window); next++)
       if ((sizes[next] ?? 0) >= limit) last = next;
     surgeEnd = last + 1;
-    const size = largest(sizes.subarray(at, surgeEnd));
+    const size = highest(sizes.subarray(at, surgeEnd));
     const range = trimSurge(times, { from: start, to: surgeEnd }, size, usual, window, least);
     const laterDays = countLaterDays(times, sizes, range.from, after(last), size, context);
     if (laterDays === 0 && !setsPeak) past.fill(0, range.from, after(range.to - 1));
@@ -85,12 +86,6 @@ export function* findSurges(
 
 export function surgeMeasure({ size, peak, limit }: Surge, unit: Measure['unit']): Measure {
   return { unit, measured: size, usual: peak, limit };
-}
-
-function largest(sizes: Uint32Array): number {
-  let most = 0;
-  for (const size of sizes) most = Math.max(most, size);
-  return most;
 }
 
 /** The size of the window that ends at each item. */
