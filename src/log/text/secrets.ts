@@ -101,9 +101,9 @@ const pinShape =
   /((?:(?<![^\s"'=(,[{])(?!(?=\w{1,32}:[a-z][\w.-]{0,63}:[^\s"',\]}]{7})(?<=\{\w{1,32}:[^{}]{0,256}))|(?<=[\s{](?!arn:)\w{1,32}:))(?!(?=(?:\w{1,64}:){1,2}[a-z]{1,32}(?: |:\S{1,256}\.c:))(?<=error:[\dA-F]{8}:[^:]{1,40}:?))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:pkcs11:){1,2}(?:token|object|id|slot-id|model|serial)=(?!(?:(?!pin-value=)\S){0,200}?(?::\w|value%3D))|(?:true|false)\b)(?:[^\s"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
 /** Harmless text with several colons: an ARN, module, URL, position, address, version, time or OpenSSL error. */
 const colonName =
-  /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|:$|^(?:routines|module|library):/i;
+  /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|^[^@]*:$|^(?:routines|module|library):/i;
 
-const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:$|\\.*)`);
+const namedCause = new RegExp(String.raw`:(?:${failureName})[.:)]?(?:\\[^:]*)?$`);
 const credentials = /(?<![a-z])credentials?\b/i;
 
 /**

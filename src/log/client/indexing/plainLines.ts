@@ -21,7 +21,7 @@ const clues = [
   ...['-coverage', 'EVENTS\t', 'timestamp,', 'Opcode', 'CN_', 'stdout P ', 'stderr P '],
   // In JSON, a function of PKCS #11 and the levels of an error that have none of `formClues`.
   ...['"C_', 'l":50', 'l":60', 'l": 50', 'l": 60', ':"err"', ': "err"', '"ftl"', '"alert"'],
-  ...['"eror"', 'l":"50"', 'l":"60"', 'l":"e"', 'l":"f"'],
+  ...['"eror"', 'l":"50"', 'l":"60"', ':"e"', 'l":"f"'],
 ];
 
 const errorLevels = ['erro', 'err]', 'ftl]', 'fatal', 'severe', 'crit', 'emerg', 'panic'];

@@ -54,5 +54,5 @@ function hasRecordLine(text: string): boolean {
 
 /** Among other text, indented JSON that is no record is read line by line, and so is an answer of the CloudHSM CLI. */
 export function isLogRecord(json: string): boolean {
-  return hasRecordLine(json) && !/"error_code": ?\d/.test(json);
+  return hasRecordLine(json) && !/^\s*\{\s*(?:"data".*)?"error_code": ?\d/s.test(json);
 }

@@ -3,6 +3,7 @@ import { parseJsonTree, type JsonNode } from '../../containers/json/jsonTree';
 import { findSecretValues } from '../../containers/json/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
+import { isErrorLevel } from './errorForms';
 import { looksLikeClientLog } from './looksLikeClientLog';
 
 /** The names that members of each role have, in upper or lower case. `a.b` also matches a member `b` within `a`. */
@@ -90,8 +91,6 @@ export const timeValue = String.raw`\d{10,19}(?:\.\d{1,9})?(?![\d-])|\d{4}-\d\d-
 const timeStart = new RegExp(`^(?:${timeValue})`);
 /** A word, one of pino's numbers, or syslog's number for notice, info or debug. */
 const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
-/** These may be a setting or a rating, so they are the level only beside the message, and without another one there. */
-const looseLevel = /^(?:logLevel|severity)$/i;
 
 /** Parses a record, a document of records, or any part of either. */
 export function parseJsonRecord(json: string): JsonRecord {
@@ -191,12 +190,17 @@ export function findRecordTime(record: JsonRecord): RecordMember | undefined {
 export function findRecordLevel(record: JsonRecord): string | undefined {
   const isLevel = ({ role, value }: RecordMember) => role === 'level' && levelValue.test(value);
   let level = findMember(record, isLevel);
-  if (level !== undefined && looseLevel.test(level.name)) {
+  if (level !== undefined && isLooseLevel(level)) {
     const { depth } = level;
-    const other = findMember(record, (one) => isLevel(one) && !looseLevel.test(one.name));
+    const other = findMember(record, (one) => isLevel(one) && !isLooseLevel(one));
     if (other?.depth === depth || depth > (findMainMessage(record)?.depth ?? depth)) level = other;
   }
   return level?.value ?? (record.members.some(({ name }) => name === '@t') ? 'info' : undefined);
+}
+
+/** Whether it may be a setting or a rating. That is the level only beside the message, and without another one there. */
+function isLooseLevel({ name, value }: RecordMember): boolean {
+  return /^logLevel$/i.test(name) || (/^severity$/i.test(name) && !isErrorLevel(value));
 }
 
 export function findRecordSource({ members }: JsonRecord): string | undefined {

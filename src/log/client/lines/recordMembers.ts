@@ -22,7 +22,6 @@ export function isClientText(member: RecordMember): boolean {
 function hasClientText(member: RecordMember): boolean {
   const { role, value } = member;
   if ((role === 'time' && value.length <= maxTimeLength) || !prose.test(value)) return false;
-  if (/\bC_[A-Z][a-z]\w+ failed/.test(value)) return true;
   if (role === 'trace' && findClientMessage(value) !== undefined) return true;
   return looksLikeClientLog(value) || (value.includes('\\') && hasClientMark(unescapeJson(value)));
 }

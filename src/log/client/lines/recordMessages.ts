@@ -14,6 +14,7 @@ export interface RecordMessage {
 
 /** Text to which nothing may be appended: JSON, several lines, or a record of the SDK. */
 const ownStructure = /^\{(?![\w@$])|[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
+const hsmInSentence = /^(?=.* )(?:.* )?(?:(?:cloud)?hsms?|pkcs ?#?11)[.,:]?(?: |$)/i;
 /** More would not fit in a row, and each is compared with the whole message. */
 export const maxAppended = 8;
 
@@ -33,8 +34,8 @@ export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
     const { name, value, isString } = member;
     if (!isString || value === '' || copies.has(`"${value}"`)) continue;
     const code = hasAnswer && name === 'data' ? record.members[at - 1] : undefined;
-    if (code?.name === 'error_code')
-      messages.push({ member, text: `{"error_code":${code.value},"data":"${value}"}` });
+    if (code?.name === 'error_code' && code.value === '1')
+      messages.push({ member, text: `{"error_code":1,"data":"${value}"}` });
     else if (isShown(member, main)) messages.push({ member, text: unescapeJson(value) });
     else if (isErrorWithName(member)) messages.push({ member, text: `"${name}": "${value}"` });
   }
@@ -47,8 +48,8 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
   if (member.isSecret && member !== main) return isFromClient(member);
   if (member === main || isAboutClient(member)) return true;
   const isError = role === 'error' && !isListed && (name !== 'reason' || depth < 2);
-  // Without a message, any member may hold a logger's line.
-  if (main === undefined) return isError || hasHeader(member);
+  // Without a message, any member may say what happened.
+  if (main === undefined) return isError || hsmInSentence.test(value) || hasHeader(member);
   if (isError) return !/^\{|\\n./.test(value);
   return !isListed && depth <= main.depth && (role === 'line' || name === 'msg');
 }

@@ -27,7 +27,8 @@ export interface PrintedRecord extends UnmaskedLine {
 
 /** Inside a path, a bucket, a thread or a token, these letters say nothing about an error. */
 const hsmInWord = /(?<!cloud)(?:(?<=[\w/.@=+-])hsm|hsm(?!s?(?![\w/@=+-]|\.\w)))/gi;
-const errorName = /^(?:[A-Z]+(?:_[A-Z]+)+|[\w.]+(?:Error|Exception))$/;
+/** They do in the code or class of an error, and in a class that a sentence names. */
+const errorName = /^(?:[A-Z]+(?:_[A-Z]+)+|[\w.]+(?:Error|Exception))$|(?:^| |\\n)Hsm[A-Z]\w+[ :]/;
 const loggerRoles = new Set(['level', 'logger', 'error', 'trace']);
 
 /** Whether it only stores a line, so that its other members are a shipper's and say nothing about that line. */
@@ -68,6 +69,7 @@ function isHsmError(record: JsonRecord, lines: readonly PrintedRecord[]): boolea
   if (!mayReportError(level)) return members.some((one) => isError(one) && namesHsm(one));
   if (isForwarded(findMainMessage(record)) || isShipperRecord(record)) return false;
   const isNamed =
+    /\bC_[A-Z][a-z]\w+ failed/.test(text) ||
     members.some(isFact) ||
     (hasHsmName(text) &&
       (listMembers(record).some(namesHsm) || hasHsmName(text.match(/"[\w.]+" ?:/g)?.join() ?? '')));
@@ -93,7 +95,6 @@ function isHsmMember(member: RecordMember, level = ''): boolean {
   if (role === 'source' || role === 'origin' || (role && name === 'name' && /^\d/.test(level)))
     return false;
   if (isFact(member) || isClientText(member)) return true;
-  const isWhole =
-    role === 'logger' || role === 'trace' || role === 'error' || errorName.test(value);
+  const isWhole = role === 'logger' || role === 'trace' || errorName.test(value);
   return hasHsmName(isWhole ? value : unescapeJson(value).replace(hsmInWord, ''));
 }

@@ -55,7 +55,7 @@ const memberStart = new RegExp(`^(?!${quotedText})"`);
 const runtimePrefix =
   /^(?:[a-zA-Z]*[^\sa-zA-Z]\S*|(?![A-Z][a-z]+ )\S+ +\S*[:|])?$| std(?:out|err) F$/;
 const levelWord =
-  /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=|[ [](?:VRB|DBG|INF|WRN)\]|(?<![^\s[])(?:debug|info|warn)[:\t\]]/;
+  /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=|[ [](?:VRB|DBG|INF|WRN)\]|(?<!\S)(?:debug|info|warn)[:\t]/;
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
 const ownLevel =
   /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s\s|\t| at |Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;

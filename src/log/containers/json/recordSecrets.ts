@@ -15,7 +15,8 @@ export interface QuotedLine extends UnmaskedLine {
   readonly above: string | undefined;
 }
 
-const secretName = new RegExp(`${name}$`, 'i');
+/** A sentence such as “Invalid password” is no name. */
+const secretName = new RegExp(`^[^ ]*?${name}$`, 'i');
 const word = /[^\s"]+/g;
 const lineBreak = /[\r\n]\s*/g;
 const nameEnd = /(?<=\w)" ?: +/g;
@@ -38,25 +39,22 @@ export function maskRecord(saved: string, lines: readonly QuotedLine[]): string 
 
 /** The values that are secret by their place: under a secret's name, in its entry, or in a list after an option or a key's first line. */
 export function findSecretValues(json: string, tree?: JsonNode): readonly JsonNode[] {
-  const textOf = ({ kind, start, end }: JsonNode): string =>
-    kind === 'string' ? json.slice(start, end) : '';
+  const textOf = (one?: JsonNode) => (one?.kind === 'string' ? json.slice(one.start, one.end) : '');
 
   function find(node: JsonNode, isSecret: boolean): readonly JsonNode[] {
     if (node.children.length === 0) return isSecret ? [node] : [];
-    const isPair = node.kind === 'array' && node.children.length === 2;
     const isEntry = node.children.some(
-      (one, at) =>
-        (isPair ? at === 0 : /(?:name|key)$/i.test(one.name ?? '')) && secretName.test(textOf(one)),
+      (one) => /(?:name|key)$/i.test(one.name ?? '') && secretName.test(textOf(one)),
     );
     let above: string | undefined;
-    return node.children.flatMap((child, at) => {
-      const { name = '' } = child;
-      const line = name === '' ? textOf(child) : '';
+    return node.children.flatMap((child, at, all) => {
+      // A list of two may be a name and its value.
+      const name = child.name ?? (all.length === 2 ? textOf(all[at - 1]) : '');
+      const line = child.name === undefined ? textOf(child) : '';
       const isAnnounced = above !== undefined && maskSecrets(line, above) !== maskSecrets(line);
       // What follows `-p` may be a port.
       above = line === '-p' ? undefined : nextMaskContext(line, above);
-      const isNamed =
-        secretName.test(name) || (isEntry && (isPair ? at === 1 : /value$/i.test(name)));
+      const isNamed = secretName.test(name) || (isEntry && /value$/i.test(name));
       return find(child, isSecret || isNamed || isAnnounced);
     });
   }

@@ -82,6 +82,7 @@ const examplesInContext = {
   'a PIN with an at sign': 'bad credentials app_cu:Qx7@hunter22',
   'a PIN with a slash after its at sign': 'pkcs11.so refused app:Qx7@/hunter22',
   'a PIN with a colon after its at sign': 'pkcs11.so refused app:Qx7@hunter:22x',
+  'a PIN with an at sign before a reason': 'pkcs11.so refused app:Qx7@hunter22: bad',
   'a PIN before its cause': 'pkcs11.so refused app:hunter22:CKR_PIN_INCORRECT',
   'a PIN some words after "credential"': 'The Credential that was refused is (app_cu:hunter22)',
   'a continued command': 'tool --password \\\n  hunter22',

@@ -74,6 +74,26 @@ describe('the verdict on a JSON record', () => {
       _raw: `${time} ERROR ${message}`,
       codes: ['C_Sign', 'CKR_DEVICE_ERROR'],
     },
+    'log4js lists a failed call and its code': {
+      time,
+      level: 'error',
+      data: ['C_Sign failed', 'CKR_DEVICE_ERROR'],
+    },
+    'its message has a call, and its error the code': {
+      ...error,
+      msg: 'C_Login failed',
+      error: 'pkcs11: 0xA0: CKR_PIN_INCORRECT',
+    },
+    'its only sentence has an unknown name': {
+      time,
+      level: 'warn',
+      description: 'HSM key not found',
+    },
+    'its only level is a nested severity': {
+      time,
+      msg: 'HSM is gone',
+      meta: { severity: 'ERROR' },
+    },
     'its provider is named': { ...error, provider: 'Cavium' },
     'the name of a member names the HSM': { ...error, hsmConnected: false },
     'a frame names the HSM': { ...error, thrown: { message: 'Gone', extendedStackTrace: frames } },
@@ -146,6 +166,14 @@ describe('the verdict on a JSON record', () => {
     'a warning only has a reason': { ...warning, logger: 'hsm', reason: 'scheduled' },
     'an info record has another error': { ...info, msg: 'cannot reach the HSM', error: 'No luck' },
     'only a setting says error': { logLevel: 'error', ...info, msg: 'HSM is configured' },
+    'a bucket in an info record’s error has the letters': {
+      ...info,
+      error: 'NoSuchBucket: my-hsm-backups',
+    },
+    'another service has answered with a code': {
+      ...info,
+      response: { error_code: 404, data: 'No page' },
+    },
     'its level is FINE': { ...error, level: 'FINE', msg: 'cannot open HSM session' },
     'Serilog has left out its level': { '@t': time, '@mt': 'HSM key not found' },
     'it is information of .NET': { time, LogLevel: 'Information', Message: 'HSM key not found' },
@@ -282,7 +310,7 @@ describe('a failure in a JSON record', () => {
   it('is an answer of the CloudHSM CLI that a member has as an object or as text', () => {
     const answer = { error_code: 1, data: 'Specified user does not exist' };
     for (const output of [answer, JSON.stringify(answer), indent(answer)])
-      for (const text of wrap({ ...failed, message: 'No luck', output })) {
+      for (const text of wrap({ ...failed, message: 'The CloudHSM CLI failed', output })) {
         const { counts, first } = read(text);
         assert.deepEqual(counts, [1], text);
         assert.match(first!.line.message, /Specified user/, text);
@@ -547,6 +575,7 @@ describe('a JSON record that is read in parts', () => {
 
 describe('a JSON record with its own time and level', () => {
   for (const [tool, prefix] of Object.entries({
+    'Fly.io': `${time} app[1a2b] iad [info]`,
     stern: 'signer-7cfd7bf68f-nk5kr app',
     awslogs: '/aws/lambda/signer 2026/03/02/[$LATEST]0123456789abcdef',
     'sam logs': '2026/03/02/[$LATEST]0123456789abcdef 2026-03-02T09:01:00',
