@@ -127,11 +127,8 @@ export class ClientWriter {
   /** By row; undefined if no line of the batch has its cause in an earlier one. */
   private remediesOf({ file, piece }: ClientBatch): ReadonlyMap<number, string> | undefined {
     if (this.format.showsRemedies !== true) return undefined;
-    let remedies = this.remedies.get(piece);
-    if (remedies === undefined) {
-      const nearby = getOrAdd(this.nearby, file, () => new NearbyRemedies());
-      this.remedies.set(piece, (remedies = nearby.next(piece)));
-    }
+    const nearby = getOrAdd(this.nearby, file, () => new NearbyRemedies());
+    const remedies = getOrAdd(this.remedies, piece, () => nearby.next(piece));
     return remedies.size === 0 ? undefined : remedies;
   }
 

@@ -1,4 +1,5 @@
 import { isRealDay } from '../syntax/values';
+import { matchAt } from '../text/matchAt';
 import { isWeekday, parseMonthName } from './calendarNames';
 
 /** The parts of a date and time. Those missing from the text are undefined. */
@@ -124,11 +125,6 @@ function nextPiece(
 /** Unlike the built-in type, this one admits that unmatched groups are undefined. */
 function groupsOf(found: RegExpExecArray | undefined): Record<string, string | undefined> {
   return found?.groups ?? {};
-}
-
-function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | undefined {
-  pattern.lastIndex = at;
-  return pattern.exec(text) ?? undefined;
 }
 
 /** Consumes a month, weekday or filler word. Returns false for any other word. */

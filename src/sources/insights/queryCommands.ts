@@ -1,3 +1,5 @@
+import { matchAt } from '../../log/text/matchAt';
+
 /** The part of a query between two pipes. */
 export interface QueryCommand {
   /** The first word in lowercase (`filter`), or empty if there is none. */
@@ -50,18 +52,14 @@ function* tokenize(query: string): Generator<Token> {
   for (let at = 0; at < query.length;) {
     // Anywhere else, a slash means division.
     const isExpression = last === 'like' || last === '=~' || beforeLast === 'parse';
-    const text = (isExpression && matchAt(expressionAt, query, at)) || matchAt(pieceAt, query, at);
+    const expression = isExpression ? matchAt(expressionAt, query, at) : undefined;
+    const text = (expression ?? matchAt(pieceAt, query, at))?.[0] ?? '';
     const end = at + Math.max(1, text.length);
     const kind = kindOf(text);
     yield { kind, at, end };
     if (kind === 'other' || kind === 'pipe') [last, beforeLast] = [text.toLowerCase(), last];
     at = end;
   }
-}
-
-function matchAt(pattern: RegExp, text: string, at: number): string {
-  pattern.lastIndex = at;
-  return pattern.exec(text)?.[0] ?? '';
 }
 
 function kindOf(text: string): Token['kind'] {

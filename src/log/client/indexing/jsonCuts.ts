@@ -1,6 +1,7 @@
 /** Cuts JSON into records, which are then matched and decoded like lines. The text may begin anywhere in a document, as for a hover. */
 import { findJsonValueEnd, findStringEnd } from '../../containers/json/jsonCutter';
 import { unquotedText } from '../../containers/json/jsonTree';
+import { findMatchEnd } from '../../text/matchAt';
 import { isLogRecord, type JsonLayout } from '../lines/fileHead';
 import {
   isDocument,
@@ -43,12 +44,6 @@ const looseMember = new RegExp(String.raw`${string}?(?: ?: *(?:${string}?|${lite
 const jsonLine = String.raw`[ \t[\]{},]*(?:(?!${quotedText})"|(?:${literal},?)?\r?(?:\n|$))`;
 const jsonLineStart = new RegExp(jsonLine, 'y');
 const otherLine = new RegExp(String.raw`\n(?:(?!${jsonLine})|(?=[[{])(?<=:\s{1,8}))`);
-
-/** -1 if the pattern does not match there. */
-function findMatchEnd(pattern: RegExp, text: string, at: number): number {
-  pattern.lastIndex = at;
-  return pattern.test(text) ? pattern.lastIndex : -1;
-}
 
 /**
  * @param text with one character for each byte

@@ -1,4 +1,5 @@
 /** Parses JSON that may be cut off at either end, and keeps the place of each value. `JSON.parse` does neither. */
+import { findMatchEnd } from '../../text/matchAt';
 import { leafText, tryParseJson } from './parsedJson';
 
 export interface JsonNode {
@@ -42,12 +43,18 @@ export function parseJsonTree(text: string): JsonNode {
       const start = at + 1;
       at = findClosingQuote(text, start);
       const next = text[at + 1];
-      const isName = next === ':' || (next === ' ' && hasAt(colon, text, at + 1));
+      const isName = next === ':' || (next === ' ' && findMatchEnd(colon, text, at + 1) >= 0);
       // Where text is missing, a value may run into the next name.
       if (!isName || name !== undefined) add('string', start, at);
       if (isName) name = text.slice(start, at);
       // A string that is cut off ends with the first quote of the next record.
-      if (next !== ':' && next !== ',' && text[at] === '"' && hasAt(nameRest, text, at + 1)) at--;
+      if (
+        next !== ':' &&
+        next !== ',' &&
+        text[at] === '"' &&
+        findMatchEnd(nameRest, text, at + 1) >= 0
+      )
+        at--;
     } else if (letter === '{' || letter === '[') {
       // An object in place of a name begins the next record: this one was cut off.
       while (
@@ -60,19 +67,14 @@ export function parseJsonTree(text: string): JsonNode {
       open.push(add(letter === '{' ? 'object' : 'array', at, text.length));
     } else if (letter === '}' || letter === ']') {
       close(at + 1);
-    } else if (letter !== ':' && hasAt(unquotedText, text, at)) {
+    } else if (letter !== ':' && findMatchEnd(unquotedText, text, at) >= 0) {
       at = add('literal', at, unquotedText.lastIndex).end;
-      if (!hasAt(closingQuote, text, at)) at--;
-    } else if (letter !== ',' && letter !== ':' && hasAt(literal, text, at + 1)) {
+      if (findMatchEnd(closingQuote, text, at) < 0) at--;
+    } else if (letter !== ',' && letter !== ':' && findMatchEnd(literal, text, at + 1) >= 0) {
       at = add('literal', at, literal.lastIndex).end - 1;
     }
   }
   return root;
-}
-
-function hasAt(pattern: RegExp, text: string, at: number): boolean {
-  pattern.lastIndex = at;
-  return pattern.test(text);
 }
 
 /** The end of the text if the string is cut off. */

@@ -5,6 +5,7 @@
 import type { ByteText } from '../../syntax/byteText';
 import { fieldLabels, labelPattern } from '../../syntax/labels';
 import { findClusterId } from '../../syntax/streamNames';
+import { findMatchEnd } from '../../text/matchAt';
 import type { RecordOrigin } from '../fields/recordOrigin';
 import { findStringEnd } from './jsonCutter';
 import { tryParseJson } from './parsedJson';
@@ -55,13 +56,8 @@ const beforeMessage = new RegExp(
 );
 const afterMessage = new RegExp(tokens('', '\\}', `(?:,|${tokens('\\]', '\\}')})`), 'y');
 
-function endOfMatch(pattern: RegExp, text: string, at: number): number | undefined {
-  pattern.lastIndex = at;
-  return pattern.test(text) ? pattern.lastIndex : undefined;
-}
-
 export function startsSubscriptionRecord(text: string): boolean {
-  return endOfMatch(recordStart, text, 0) !== undefined;
+  return findMatchEnd(recordStart, text, 0) >= 0;
 }
 
 /** Reads the record at an offset; undefined if it has another form, or does not end in the window. */
@@ -76,13 +72,13 @@ export function readSubscriptionRecord(
   const messages = [];
   let at = from + head.length;
   while (text[at - 1] !== '}') {
-    const start = endOfMatch(beforeMessage, text, at);
-    if (start === undefined) return undefined;
+    const start = findMatchEnd(beforeMessage, text, at);
+    if (start < 0) return undefined;
     const end = findStringEnd(text, start);
     if (typeof end !== 'number') return undefined;
     const message = tryParseJson(window.decode(start, end));
-    const next = endOfMatch(afterMessage, text, end);
-    if (typeof message !== 'string' || next === undefined) return undefined;
+    const next = findMatchEnd(afterMessage, text, end);
+    if (typeof message !== 'string' || next < 0) return undefined;
     messages.push({ text: message, start, end });
     at = next;
   }
