@@ -14,7 +14,7 @@ export interface RecordMessage {
 
 /** Text to which nothing may be appended: JSON, several lines, or a record of the SDK. */
 const ownStructure = /^\{(?![\w@$])|[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
-const hsmInSentence = /^(?=.* )(?:.* )?(?:(?:cloud)?hsms?|pkcs ?#?11)[.,:]?(?: |$)/i;
+const hsmInSentence = /^(?=.* )(?:.* )?(?:(?:cloud)?hsms?|pkcs ?#?11|C_\w+ failed)[.,:]?(?: |$)/i;
 /** More would not fit in a row, and each is compared with the whole message. */
 export const maxAppended = 8;
 
@@ -23,6 +23,7 @@ export const maxAppended = 8;
  * @returns in the order of the text
  */
 export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
+  const { members } = record;
   const main = findMainMessage(record);
   // A shipper may put the members of a record beside that record.
   const stored = main?.value.startsWith('{') ? unescapeJson(main.value) : '';
@@ -30,11 +31,11 @@ export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
   const messages: RecordMessage[] = [];
   // An application may log an answer of the CloudHSM CLI as an object.
   const hasAnswer = record.text.includes('error_code') && failedAnswer.test(record.text);
-  for (const [at, member] of record.members.entries()) {
+  for (const [at, member] of members.entries()) {
     const { name, value, isString } = member;
     if (!isString || value === '' || copies.has(`"${value}"`)) continue;
-    const code = hasAnswer && name === 'data' ? record.members[at - 1] : undefined;
-    if (code?.name === 'error_code' && code.value === '1')
+    const beside = hasAnswer && name === 'data' ? [members[at - 1], members[at + 1]] : [];
+    if (beside.some((one) => one?.name === 'error_code' && one.value === '1'))
       messages.push({ member, text: `{"error_code":1,"data":"${value}"}` });
     else if (isShown(member, main)) messages.push({ member, text: unescapeJson(value) });
     else if (isErrorWithName(member)) messages.push({ member, text: `"${name}": "${value}"` });
@@ -49,7 +50,8 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
   if (member === main || isAboutClient(member)) return true;
   const isError = role === 'error' && !isListed && (name !== 'reason' || depth < 2);
   // Without a message, any member may say what happened.
-  if (main === undefined) return isError || hsmInSentence.test(value) || hasHeader(member);
+  if (main === undefined)
+    return isError || (role !== 'origin' && hsmInSentence.test(value)) || hasHeader(member);
   if (isError) return !/^\{|\\n./.test(value);
   return !isListed && depth <= main.depth && (role === 'line' || name === 'msg');
 }

@@ -27,8 +27,9 @@ export interface PrintedRecord extends UnmaskedLine {
 
 /** Inside a path, a bucket, a thread or a token, these letters say nothing about an error. */
 const hsmInWord = /(?<!cloud)(?:(?<=[\w/.@=+-])hsm|hsm(?!s?(?![\w/@=+-]|\.\w)))/gi;
-/** They do in the code or class of an error, and in a class that a sentence names. */
-const errorName = /^(?:[A-Z]+(?:_[A-Z]+)+|[\w.]+(?:Error|Exception))$|(?:^| |\\n)Hsm[A-Z]\w+[ :]/;
+/** The code or class of an error, or a sentence that names a class or call. There, the letters “hsm” count. */
+const errorName =
+  /^(?:[A-Z]+(?:_[A-Z]+)+|[\w.]+(?:Error|Exception))$|(?:^| |\\n)(?:Hsm|hsm\.)[A-Z]\w+[ :]/;
 const loggerRoles = new Set(['level', 'logger', 'error', 'trace']);
 
 /** Whether it only stores a line, so that its other members are a shipper's and say nothing about that line. */

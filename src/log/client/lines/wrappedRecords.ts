@@ -55,7 +55,7 @@ const memberStart = new RegExp(`^(?!${quotedText})"`);
 const runtimePrefix =
   /^(?:[a-zA-Z]*[^\sa-zA-Z]\S*|(?![A-Z][a-z]+ )\S+ +\S*[:|])?$| std(?:out|err) F$/;
 const levelWord =
-  /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=|[ [](?:VRB|DBG|INF|WRN)\]|(?<!\S)(?:debug|info|warn)[:\t]/;
+  /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=|[ [](?:VRB|DBG|INF|WRN)\]|(?<!\S)(?:debug|info|warn)[:\t]|\[(?:debug|info|warn)\] +\S/;
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
 const ownLevel =
   /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s\s|\t| at |Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
@@ -176,9 +176,11 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
         : unwrapJson(one),
     )
     .filter((some) => some.length > 0);
-  // The first of a list of errors belongs to the message.
+  // The first of a list of errors belongs to the message. Without a message, the list is one call's arguments, as in log4js.
+  const isOneCall = own.length === 0 && nested.every(([one]) => one?.time === undefined);
   if (own.length === 0 && nested[0]?.[0] !== undefined) nested[0][0].level ??= level;
-  if (isLogged && nested.length > 0) own = own.concat(nested.shift() ?? []).sort(byStart);
+  if (isLogged && nested.length > 0)
+    own = own.concat(nested.splice(0, isOneCall ? Infinity : 1).flat()).sort(byStart);
   if (own.length + nested.length === 0 && !isShipped) own = createPlaceholder(record, level);
   markFailure(record, own);
   const hasLibrary = !isStored && library.test(record.text);

@@ -16,7 +16,7 @@ export interface QuotedLine extends UnmaskedLine {
 }
 
 /** A sentence such as “Invalid password” is no name. */
-const secretName = new RegExp(`^[^ ]*?${name}$`, 'i');
+const secretName = new RegExp(`(?<!(?:invalid|incorrect|wrong|bad) )${name}$`, 'i');
 const word = /[^\s"]+/g;
 const lineBreak = /[\r\n]\s*/g;
 const nameEnd = /(?<=\w)" ?: +/g;

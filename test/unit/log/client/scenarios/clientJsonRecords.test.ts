@@ -74,10 +74,10 @@ describe('the verdict on a JSON record', () => {
       _raw: `${time} ERROR ${message}`,
       codes: ['C_Sign', 'CKR_DEVICE_ERROR'],
     },
-    'log4js lists a failed call and its code': {
+    'a failed call has an unknown name': {
       time,
-      level: 'error',
-      data: ['C_Sign failed', 'CKR_DEVICE_ERROR'],
+      level: 'warn',
+      description: 'C_Login failed: 0xa0',
     },
     'its message has a call, and its error the code': {
       ...error,
@@ -174,6 +174,12 @@ describe('the verdict on a JSON record', () => {
       ...info,
       response: { error_code: 404, data: 'No page' },
     },
+    'only its service has a sentence': {
+      time,
+      level: 'error',
+      service: 'HSM Gateway',
+      error: 'Full',
+    },
     'its level is FINE': { ...error, level: 'FINE', msg: 'cannot open HSM session' },
     'Serilog has left out its level': { '@t': time, '@mt': 'HSM key not found' },
     'it is information of .NET': { time, LogLevel: 'Information', Message: 'HSM key not found' },
@@ -183,6 +189,16 @@ describe('the verdict on a JSON record', () => {
       for (const text of wrap(record)) assert.deepEqual(read(text).counts, [], text);
     });
   }
+
+  it('counts the arguments of one call to log4js once, and two known errors twice', () => {
+    for (const [first, counts] of [
+      ['C_Sign failed', [1]],
+      ['HSM sign failed', [1]],
+      ['CKR_PIN_LOCKED', [1, 1]],
+    ] as const)
+      for (const text of wrap({ time, level: 'error', data: [first, 'CKR_DEVICE_ERROR'] }))
+        assert.deepEqual(read(text).counts, counts, text);
+  });
 
   it('keeps nested exceptions with different reasons apart', () => {
     const records = ['HSM has no alias', 'HSM store is closed'].map((reason) => ({
@@ -229,6 +245,7 @@ describe('the text that is shown of a JSON record', () => {
   it('is never a secret apart from its name or option', () => {
     for (const members of [
       { password: 'my hsm hunter2' },
+      { 'CU password': 'my hsm hunter2' },
       { password: { message: 'hunter2' } },
       { msg: 'No', credentials: { error: 'app:hunter2' } },
       { args: ['--password', 'my hsm hunter2'] },
@@ -309,7 +326,12 @@ describe('a failure in a JSON record', () => {
 
   it('is an answer of the CloudHSM CLI that a member has as an object or as text', () => {
     const answer = { error_code: 1, data: 'Specified user does not exist' };
-    for (const output of [answer, JSON.stringify(answer), indent(answer)])
+    for (const output of [
+      answer,
+      { data: answer.data, error_code: 1 },
+      JSON.stringify(answer),
+      indent(answer),
+    ])
       for (const text of wrap({ ...failed, message: 'The CloudHSM CLI failed', output })) {
         const { counts, first } = read(text);
         assert.deepEqual(counts, [1], text);
@@ -587,7 +609,13 @@ describe('a JSON record with its own time and level', () => {
   }
 
   it('stays a part of a line that has a level or an error itself', () => {
-    for (const prefix of ['INFO Received', '[WRN] Slow call', 'info:', 'cannot send']) {
+    for (const prefix of [
+      'INFO Received',
+      '[WRN] Slow call',
+      'info:',
+      '[info] Received',
+      'cannot send',
+    ]) {
       const line = `${prefix} ${JSON.stringify(failed)}`;
       assert.deepEqual(read(line).texts, [line]);
     }
