@@ -1,4 +1,5 @@
 /** Recognises what people copy from a log into a search: a line of an event, or a time with its date. */
+import { matchAt } from '../text/matchAt';
 import { fieldLabels, labelPattern, type FieldLabel, type ValueForm } from '../syntax/labels';
 import { isMonthName } from '../time/calendarNames';
 import { searchFieldOf } from './searchFields';
@@ -44,12 +45,10 @@ function hasFalseMonth(time: string): boolean {
 
 /** The pasted text that begins at an offset, if any. */
 export function readPastedText(text: string, from: number): PastedText | undefined {
-  labelled.lastIndex = from;
-  const [head = '', name = '', gap] = labelled.exec(text) ?? [];
+  const [head = '', name = '', gap] = matchAt(labelled, text, from) ?? [];
   const label = labels.get(name.toLowerCase());
   const pattern = valuePatterns[label?.form ?? 'time'];
-  pattern.lastIndex = from + head.length;
-  const value = pattern.exec(text)?.[0];
+  const value = matchAt(pattern, text, from + head.length)?.[0];
   if (value === undefined || (pattern === valuePatterns.time && hasFalseMonth(value)))
     return undefined;
   // `opcode:login` and `response: 163` are fields of the search.

@@ -1,3 +1,4 @@
+import { findMatchEnd, matchAt } from '../text/matchAt';
 import { hsmIdIn } from './hsmId';
 import { findClusterId } from './streamNames';
 import { type PrefixForm, prefixForms } from './prefixForms';
@@ -33,12 +34,8 @@ let likely = prefixForms[0];
 /** Finds the form matching at `first` and leaves its `lastIndex` at the end of the prefix. */
 function formAt(text: string, first: number): PrefixForm | undefined {
   if (!mayBegin(text, first)) return undefined;
-  likely.pattern.lastIndex = first;
-  if (likely.pattern.test(text)) return likely;
-  const form = prefixForms.find(({ pattern }) => {
-    pattern.lastIndex = first;
-    return pattern.test(text);
-  });
+  if (findMatchEnd(likely.pattern, text, first) >= 0) return likely;
+  const form = prefixForms.find(({ pattern }) => findMatchEnd(pattern, text, first) >= 0);
   if (form?.isExclusive === true) likely = form;
   return form;
 }
@@ -60,8 +57,7 @@ export function prefixStart(text: string, from: number, end: number): number {
   for (let at = Math.max(from, end - maxPrefixLength); at < end; at++) {
     const code = text.charCodeAt(at);
     const isDigit = code >= 0x30 && code <= 0x39;
-    timeAhead.lastIndex = at;
-    if (isDigit && !timeAhead.test(text)) continue;
+    if (isDigit && findMatchEnd(timeAhead, text, at) < 0) continue;
     if (prefixEnd(text, at, end + 1) === end) return at;
   }
   return end;
@@ -76,8 +72,7 @@ export function readPrefix(text: string, first: number): LinePrefix | undefined 
   if (form === undefined) return undefined;
   const { name, pattern } = form;
   const end = pattern.lastIndex;
-  pattern.lastIndex = first;
-  const { group, alone, stream: word = alone } = pattern.exec(text)?.groups ?? {};
+  const { group, alone, stream: word = alone } = matchAt(pattern, text, first)?.groups ?? {};
   // Brackets, quotes and separators are no part of a name.
   const stream = word !== undefined && /[\]>"',;|=]/.test(word) ? (hsmIdIn(word) ?? word) : word;
   return { form: name, end, stream, cluster: findClusterId(group) ?? findClusterId(stream) };

@@ -1,3 +1,4 @@
+import { findMatchEnd } from '../../text/matchAt';
 import { hasHsmId } from '../../syntax/hsmId';
 import type { Damage } from '../notes/describeDamage';
 
@@ -155,8 +156,7 @@ export class JsonCutter {
   /** Steps over other text, a stray key, a list's bracket or a value. After damage, any level may be the top. */
   private stepAtTopLevel(text: string, at: number, ended: boolean): number | undefined {
     if (!this.damaged) {
-      valueStart.lastIndex = at;
-      if (!valueStart.test(text)) {
+      if (findMatchEnd(valueStart, text, at) < 0) {
         this.resumePattern = lineOfValue;
         return at;
       }
@@ -327,9 +327,8 @@ export function findJsonValueEnd(
     } else if ((code === ',' || code === ':') && open.length > 0) {
       at++;
     } else {
-      literal.lastIndex = at;
-      if (!literal.test(text)) return { at, damage: 'json' };
-      const end = literal.lastIndex;
+      const end = findMatchEnd(literal, text, at);
+      if (end < 0) return { at, damage: 'json' };
       if (end === text.length && !ended) return undefined;
       // Inside an object, a bad literal only spoils one member.
       if (open.length === 0 && !validLiteral.test(text.slice(at, end))) {

@@ -1,3 +1,4 @@
+import { findMatchEnd, matchAt } from '../../text/matchAt';
 import { findLine, isEventStart, knownLabel, lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
 import { decodeByteText } from '../../syntax/byteText';
@@ -224,11 +225,9 @@ interface RecordStart extends RecordOrigin {
 
 /** Parses the start of a record on the line at `start`, if there is one. */
 function recordAt(text: string, start: number): RecordStart | undefined {
-  rowStart.lastIndex = start;
-  const row = rowStart.exec(text);
-  if (row !== null) return { message: rowStart.lastIndex, stream: row[1], isRow: true };
-  queriedStart.lastIndex = start;
-  const words = queriedStart.exec(text)?.[1]?.split('\t').slice(0, -1) ?? [];
+  const row = matchAt(rowStart, text, start);
+  if (row !== undefined) return { message: rowStart.lastIndex, stream: row[1], isRow: true };
+  const words = matchAt(queriedStart, text, start)?.[1]?.split('\t').slice(0, -1) ?? [];
   if (!words.some((word) => milliseconds.test(word) || wordOfRecord.test(`\t${word}`)))
     return undefined;
   return { message: queriedStart.lastIndex, ...findOriginInCells(words), isRow: false };
@@ -272,6 +271,5 @@ function nextMessage(text: string, start: number): number | undefined {
 
 /** Whether an event starts exactly at `at`. */
 function beginsMessage(text: string, at: number): boolean {
-  messageStart.lastIndex = at;
-  return messageStart.test(text);
+  return findMatchEnd(messageStart, text, at) >= 0;
 }
