@@ -1,4 +1,5 @@
 /** Finds the time in the header of a line, in the forms that loggers and runtimes print. */
+import { findMatchEnd, matchAt } from '../../text/matchAt';
 import { zoneHours } from '../../time/ambiguousTimes';
 
 const clock = String.raw`(?<hour>\d\d?):(?<minute>\d\d):(?<second>\d\d)(?:[.,](?<fraction>\d{1,9}))?`;
@@ -35,12 +36,10 @@ const forms = [
 export const isoForm = new RegExp(`^${iso}$`);
 
 export function matchHeaderTime(text: string): RegExpExecArray | undefined {
-  prefix.lastIndex = 0;
-  prefix.test(text);
+  const start = findMatchEnd(prefix, text, 0);
   for (const form of forms) {
-    form.lastIndex = prefix.lastIndex;
-    const found = form.exec(text);
-    if (found !== null) return found;
+    const found = matchAt(form, text, start);
+    if (found !== undefined) return found;
   }
   return undefined;
 }

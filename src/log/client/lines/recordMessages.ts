@@ -23,19 +23,19 @@ export const maxAppended = 8;
  * @returns in the order of the text
  */
 export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
-  const { members } = record;
   const main = findMainMessage(record);
   // A shipper may put the members of a record beside that record.
   const stored = main?.value.startsWith('{') ? unescapeJson(main.value) : '';
   const copies = new Set(stored.match(/"[^"\\]*(?:\\.[^"\\]*)*"?/g));
   const messages: RecordMessage[] = [];
-  // An application may log an answer of the CloudHSM CLI as an object.
-  const hasAnswer = record.text.includes('error_code') && failedAnswer.test(record.text);
-  for (const [at, member] of members.entries()) {
+  // An application may log an answer of the CloudHSM CLI as an object, with its code before or after its data.
+  const answer = record.text.includes('error_code') ? failedAnswer.exec(record.text) : null;
+  const toCode = answer?.[0].endsWith('}') ? 1 : -1;
+  for (const [at, member] of record.members.entries()) {
     const { name, value, isString } = member;
     if (!isString || value === '' || copies.has(`"${value}"`)) continue;
-    const beside = hasAnswer && name === 'data' ? [members[at - 1], members[at + 1]] : [];
-    if (beside.some((one) => one?.name === 'error_code' && one.value === '1'))
+    const code = answer && name === 'data' ? record.members[at + toCode] : undefined;
+    if (code?.name === 'error_code' && code.value === '1')
       messages.push({ member, text: `{"error_code":1,"data":"${value}"}` });
     else if (isShown(member, main)) messages.push({ member, text: unescapeJson(value) });
     else if (isErrorWithName(member)) messages.push({ member, text: `"${name}": "${value}"` });

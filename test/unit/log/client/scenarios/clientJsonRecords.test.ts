@@ -200,6 +200,11 @@ describe('the verdict on a JSON record', () => {
         assert.deepEqual(read(text).counts, counts, text);
   });
 
+  it('counts each entry of a Loki stream that has a level', () => {
+    const values = [1, 2, 3].map((at) => [`${timeMs + at * 1000}000000`, message]);
+    assert.deepEqual(read(JSON.stringify({ stream: { level: 'error' }, values })).counts, [3]);
+  });
+
   it('keeps nested exceptions with different reasons apart', () => {
     const records = ['HSM has no alias', 'HSM store is closed'].map((reason) => ({
       ...error,
@@ -218,6 +223,11 @@ describe('the text that is shown of a JSON record', () => {
       'the cause of its error',
       { ...info, msg: 'No', thrown: { message: 'Gone', cause: { message: 'Full' } } },
       'No - thrown: Gone - cause: Full',
+    ],
+    [
+      'the reason after a sentence about a password',
+      { ...info, data: ['Cannot change password', 'HSM is away'] },
+      'HSM is away',
     ],
     ['a note if its message is empty', { ...info, msg: '' }, '(empty message)'],
     [
@@ -446,6 +456,11 @@ describe('a cookie in a JSON record', () => {
   const many = Array<object>(600).fill(failed);
   for (const [where, texts] of Object.entries({
     'the body of a request': wrap({ ...failed, req: { body: request, message: 'hunter2' } }),
+    'a request before an answer': wrap({
+      ...failed,
+      req: { data: 'hunter2' },
+      res: { error_code: 1, data: 'No' },
+    }),
     'an event': wrap({ ...failed, event: request }),
     'quoted JSON with a known error': wrap({
       ...failed,
