@@ -11,7 +11,14 @@ import { askCompanion } from '../window/companionRequest';
 import { shortcuts } from '../window/shortcuts';
 import { rowMenu } from '../window/treeActions';
 import type { VSCodeWindow } from '../window/vscodeWindow';
-import { cropAround, cropToEditor, drag, hideSideBar, type Crop } from './windowScene';
+import {
+  cropAround,
+  cropToEditor,
+  drag,
+  hideSideBar,
+  type Crop,
+  takeWhenStill,
+} from './windowScene';
 
 export const cluster = 'cluster-sampledemo2';
 export const stream = 'hsm-a4tzqk7wnme';
@@ -72,6 +79,7 @@ export async function showOpcodeHover(window: VSCodeWindow): Promise<Crop> {
     .first()
     .waitFor();
   await window.page.locator('.squiggly-warning').first().waitFor();
+  await takeWhenStill(window, await cropToEditor(window));
   assert.match(await window.hover('CN_WRAP_KEY', line), /signing_app.*exported/s);
   return cropToEditor(window);
 }

@@ -54,7 +54,9 @@ export function inWindow(
   };
 }
 
-async function takeWhenStill({ page }: VSCodeWindow, clip: Crop): Promise<Buffer> {
+export async function takeWhenStill({ page }: VSCodeWindow, clip: Crop): Promise<Buffer> {
+  const hovers = page.locator('.monaco-hover:visible');
+  const hadHover = (await hovers.count()) > 0;
   let picture = await page.screenshot({ clip });
   await until('the picture stops changing', async () => {
     const previous = picture;
@@ -62,6 +64,8 @@ async function takeWhenStill({ page }: VSCodeWindow, clip: Crop): Promise<Buffer
     picture = await page.screenshot({ clip });
     return picture.equals(previous);
   });
+  if (hadHover && (await hovers.count()) === 0)
+    throw new Error('The hover closed before the picture was taken. Take it again.');
   return picture;
 }
 
