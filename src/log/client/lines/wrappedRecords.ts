@@ -176,8 +176,8 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
         : unwrapJson(one),
     )
     .filter((some) => some.length > 0);
-  // The first of a list of errors belongs to the message. Without a message, a list that begins with a string is one call, as in log4js.
-  const isOneCall = own.length === 0 && record.nested[0]?.members[0]?.name === '';
+  // The first of a list of errors belongs to the message. Without a message, a list with a string in it is one call, as in log4js.
+  const isOneCall = own.length === 0 && record.nested.some((one) => one.members[0]?.name === '');
   if (own.length === 0 && nested[0]?.[0] !== undefined) nested[0][0].level ??= level;
   if (isLogged && nested.length > 0)
     own = own.concat(nested.splice(0, isOneCall ? Infinity : 1).flat()).sort(byStart);

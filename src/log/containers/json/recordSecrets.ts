@@ -48,9 +48,9 @@ export function findSecretValues(json: string, tree?: JsonNode): readonly JsonNo
     );
     let above: string | undefined;
     return node.children.flatMap((child, at, all) => {
-      // A list of two may be a name of one or two words, and its value.
+      // A list of two may be a name and its value, unless both are sentences.
       const before = all.length === 2 ? textOf(all[at - 1]) : '';
-      const name = child.name ?? (/ .* /.test(before) ? '' : before);
+      const name = child.name ?? (/ .* /.test(before) && textOf(child).includes(' ') ? '' : before);
       const line = child.name === undefined ? textOf(child) : '';
       const isAnnounced = above !== undefined && maskSecrets(line, above) !== maskSecrets(line);
       // What follows `-p` may be a port.

@@ -194,6 +194,7 @@ describe('the verdict on a JSON record', () => {
     for (const [first, counts] of [
       ['C_Sign failed', [1]],
       ['HSM sign failed', [1]],
+      [{ message: 'HSM sign failed' }, [1]],
       ['CKR_PIN_LOCKED', [1, 1]],
     ] as const)
       for (const text of wrap({ time, level: 'error', data: [first, 'CKR_DEVICE_ERROR'] }))
@@ -291,6 +292,7 @@ describe('the whole text of a JSON record', () => {
     for (const members of [
       { cmd: ['loginHSM', 'CO', 'admin', 'hunter2'] },
       { password: ['hunter2'] },
+      { args: ['Logging in with password', 'hunter2'] },
       { form: [['password', 'hunter2']] },
       { password: { value: 'hunter2' } },
       { credentials: { user: 'app', value: 'hunter2' } },
