@@ -162,7 +162,7 @@ describe('pages of older events in a raw stream', () => {
       .slice(0, 260)
       .map((event) => ({ ...event, message: event.message + '\n'.repeat(600) }));
     const document = await openStream(tall);
-    const answers = [undefined, 'Download Stream…', 'Open Stream Decoded', 'Open Older Events'];
+    const answers = [undefined, 'Download Stream…', 'Open Older Events', 'Open Stream Decoded'];
     let questions = 0;
     stubPrompt('showWarningMessage', (_text: string, _options: unknown, ...buttons: string[]) => {
       const answer = answers[questions++];
@@ -181,20 +181,23 @@ describe('pages of older events in a raw stream', () => {
       (await readFile(copy.fsPath, 'utf8')) === joinMessages(tall),
       'the download is whole',
     );
+    assert.equal(document.lineCount, lineCount);
+
     await openOlderIn(document);
+    await until('the older page is here', () => document.lineCount > lineCount);
+    const beforeLast = countPageRequests();
+    await openOlderIn(document);
+    assert.deepEqual([questions, countPageRequests()], [3, beforeLast + 1]);
+
+    // This comes last, because the explorer's own requests would be counted too.
+    const other = await openStream(tall);
+    await openOlderIn(other);
     const { tabGroups } = vscode.window;
     await until(
       'the explorer opens',
       () => tabGroups.activeTabGroup.activeTab?.input instanceof vscode.TabInputCustom,
     );
-    assert.equal(document.lineCount, lineCount);
-
-    await vscode.window.showTextDocument(document);
-    await openOlderIn(document);
-    await until('the older page is here', () => document.lineCount > lineCount);
-    const beforeLast = countPageRequests();
-    await openOlderIn(document);
-    assert.deepEqual([questions, countPageRequests()], [answers.length, beforeLast + 1]);
+    assert.deepEqual([questions, other.lineCount], [answers.length, lineCount]);
   });
 
   /** Hides a stream's tab while its only older page arrives. */
