@@ -285,7 +285,9 @@ function unwrapAfterPrefix(line: string): readonly WrappedRecord[] | undefined {
   const records = isWhole ? addOrigin(splitMergedRecords(json.trim()), record) : unwrapJson(record);
   const isShipped = isContainer || records.some(({ hasCopy }) => hasCopy);
   const isLogged = findRecordTime(record) !== undefined && findRecordLevel(record) !== undefined;
-  const isRuntime = runtimePrefix.test(stripHeaderTime(prefix).trim()) && !announcesSecret(prefix);
+  // JSON after a secret's name is its value, but a program may have such a name too.
+  const isSecret = findTimeOrLevel(record) === undefined && announcesSecret(prefix);
+  const isRuntime = runtimePrefix.test(stripHeaderTime(prefix).trim()) && !isSecret;
   const isSentence = cell === undefined && !isRuntime;
   if (records.length === 0 || (isSentence && !isShipped && !isLogged)) return undefined;
   const hasLibrary = library.test(prefix);

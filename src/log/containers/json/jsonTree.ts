@@ -48,13 +48,8 @@ export function parseJsonTree(text: string): JsonNode {
       if (!isName || name !== undefined) add('string', start, at);
       if (isName) name = text.slice(start, at);
       // A string that is cut off ends with the first quote of the next record.
-      if (
-        next !== ':' &&
-        next !== ',' &&
-        text[at] === '"' &&
-        findMatchEnd(nameRest, text, at + 1) >= 0
-      )
-        at--;
+      const mayBeCut = next !== ':' && next !== ',' && text[at] === '"';
+      if (mayBeCut && findMatchEnd(nameRest, text, at + 1) >= 0) at--;
     } else if (letter === '{' || letter === '[') {
       // An object in place of a name begins the next record: this one was cut off.
       while (

@@ -476,6 +476,9 @@ describe('a cookie in a JSON record', () => {
       { time, message: 'password=hunter2 was refused: CKR_PIN_INCORRECT' },
     ]).map((text) => text.replace('password=', 'password="')),
     'a record without its beginning': [`ge":"failed-7","password":{"text":"hunter2"}}`],
+    'a record of a program with the name of a secret': [
+      `${time} web secret-svc: ${JSON.stringify({ level: 'error', message, cookie: 'hunter2' })}`,
+    ],
     'a record after two prefixes': [
       `${time} ecs/pay/1a2b ${time} stdout F ${JSON.stringify({ message, cookie: 'hunter2' })}`,
     ],
