@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
+import { systemClock } from '../clock';
 import { ScratchFile } from '../files/scratchFile';
 import { TemporaryPath } from '../files/temporaryPath';
 import { renameFile } from '../files/writing/renameFile';
@@ -10,6 +11,7 @@ import { HumanError } from '../humanError';
 import type { KnownStream } from '../model/logGroup';
 import { joinMessages } from '../model/storedEvents';
 import { allTime } from '../model/timeRange';
+import { explainAbsence } from '../noLogs/absence';
 import { OrderedFetch, type RangeRequest } from './orderedFetch';
 
 interface DownloadRequest extends Omit<RangeRequest, 'streams' | 'range' | 'last'> {
@@ -97,9 +99,18 @@ async function fetchInto(
     throw new HumanError(message, reason?.remedy ?? 'retry', reason);
   }
   if (count > 0) return count;
-  throw new HumanError(
-    l10n.t(
-      'the stream has no events. They may have expired: check the retention of its log group.',
-    ),
-  );
+  throw new HumanError(await explainEmptyStream(stream, request));
+}
+
+async function explainEmptyStream(
+  stream: KnownStream,
+  { source, signal }: DownloadRequest,
+): Promise<string> {
+  const read = { streams: [stream], range: allTime, firstMs: Infinity, nowMs: systemClock.nowMs() };
+  const absence = await explainAbsence({ ...read, source, cluster: stream.cluster, signal });
+  const cause =
+    absence === undefined
+      ? l10n.t('They may have expired: check the retention of its log group.')
+      : absence.sentence;
+  return [l10n.t('the stream has no events.'), cause ?? []].flat().join(' ');
 }

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
+import { allTime } from '../../../../src/sources/model/timeRange';
+import { describeExpiry } from '../../../../src/sources/noLogs/expiry';
+
+const nowMs = Date.UTC(2027, 0, 4, 12);
+const ago = (days: number): number => nowMs - days * 86_400_000;
+const cluster = clusterFromLogGroup('/aws/cloudhsm/cluster-abcdefghij2');
+
+/** All times are days ago. */
+interface Reading {
+  readonly created: number;
+  readonly listedLast?: number;
+  /** The oldest event that was read, if there is one. */
+  readonly first?: number;
+  readonly since?: number;
+  readonly until?: number;
+}
+
+function sentenceOf(reading: Reading, retentionDays: number): string | undefined {
+  const { created, listedLast, first, since, until } = reading;
+  const lastEventTime = listedLast === undefined ? undefined : ago(listedLast);
+  const read = {
+    streams: [{ cluster, name: 'hsm-a', creationTime: ago(created), lastEventTime }],
+    range: {
+      from: since === undefined ? allTime.from : ago(since),
+      to: until === undefined ? allTime.to : ago(until),
+    },
+    firstMs: first === undefined ? Infinity : ago(first),
+    nowMs,
+  };
+  return describeExpiry(read, retentionDays)?.sentence;
+}
+
+describe('the sentence on expired events', () => {
+  const of30Days =
+    'The log group keeps events for 30 days, so those before 2026-12-05 12:00 UTC have expired.';
+
+  it('names the retention for a period before it, and for a stream that has nothing left', () => {
+    const busy = { created: 60, listedLast: 0, first: 29.9 };
+    assert.equal(sentenceOf({ ...busy, since: 50, until: 40 }, 30), of30Days);
+    assert.equal(sentenceOf({ ...busy, since: 50 }, 30), of30Days);
+    assert.equal(sentenceOf({ created: 100, listedLast: 90 }, 30), of30Days);
+    assert.equal(sentenceOf({ created: 100, listedLast: 90, since: 1 }, 30), of30Days);
+    assert.match(sentenceOf({ created: 100 }, 1)!, /for 1 day, so those before 2027-01-03 12:00/);
+  });
+
+  it('ends at the oldest event that a cache still has', () => {
+    const sentence = sentenceOf({ created: 60, listedLast: 0, first: 45, since: 50 }, 30);
+    assert.match(sentence!, /those before 2026-11-20 12:00 UTC have expired/);
+  });
+
+  for (const retentionDays of [30, 400, Infinity])
+    it(`names no days if a listed event is gone that a retention of ${retentionDays} would keep`, () => {
+      assert.equal(
+        sentenceOf({ created: 60, listedLast: 10 }, retentionDays),
+        'The last event was at 2026-12-25 12:00 UTC, and has expired.',
+      );
+    });
+
+  const unexpired: readonly [string, Reading][] = [
+    ['a period in which events were read', { created: 60, listedLast: 0, first: 55, since: 50 }],
+    ['a period before the stream was created', { created: 35, first: 29, since: 50, until: 40 }],
+    ['a stream that is younger than the retention', { created: 20, first: 20, since: 50 }],
+    ['a log that a cache has from its beginning', { created: 60.001, first: 60, since: 70 }],
+    ['a period as long as the retention', { created: 60, first: 29, since: 30.001 }],
+    ['a period after the stream ended', { created: 90, listedLast: 80, first: 5, since: 50 }],
+    ['a new stream without events', { created: 3 }],
+    [
+      'a new stream whose first event is listed but not yet readable',
+      { created: 0.01, listedLast: 0.01 },
+    ],
+  ];
+  for (const [name, reading] of unexpired)
+    it(`says nothing of ${name}`, () => assert.equal(sentenceOf(reading, 30), undefined));
+});
