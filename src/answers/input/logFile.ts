@@ -3,7 +3,7 @@ import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { Batches } from './fileReader';
 import type { FileVersion } from './fileVersion';
-import type { Checksum } from './namedLog';
+import type { Checksum, NamedLog } from './namedLog';
 import type { Note } from './note';
 
 /** A log that a command reads. */
@@ -35,6 +35,8 @@ export interface LogFile {
   readonly readAtMs?: number;
   /** For a cache that was read: what was gone before it could be fetched. */
   readonly expired?: () => readonly ExpiredTime[];
+  /** See `NamedLog.emptyStreams`. */
+  readonly emptyStreams?: () => NamedLog['emptyStreams'];
   /** For a log group that was read: asks AWS how well it keeps its events. */
   readonly safety?: ((hasKeyStore: boolean) => Promise<GroupSafety | undefined>) | undefined;
   /** For a log group that was read: asks AWS for the HSMs of its cluster; undefined if there is no such cluster. */

@@ -7,6 +7,7 @@ import type { AuditLog } from '../../log/table/auditLog';
 import type { EventLocation, Page } from '../../log/table/logPart';
 import { dayMs, msToUsecs, type UsecsRange } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import type { KnownStream } from '../../sources/model/logGroup';
 
 /** A log and the name of its HSM, if known. */
 export interface NamedLog {
@@ -33,6 +34,8 @@ export interface NamedLog {
   /** For a stream that is fetched in parts: the times that it lacks. */
   readonly unread?: readonly UsecsRange[];
   readonly expired?: RecordLog['expired'];
+  /** For a log group that was read without a failure: the streams that were read whole, and had nothing. */
+  readonly emptyStreams?: readonly KnownStream[] | undefined;
   /** For a log stream without events: when each day with entries begins, Unix µs. */
   readonly dayStartsUsecs?: readonly number[] | undefined;
   /** The file, pipe or log group that it was read from. */

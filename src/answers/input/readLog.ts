@@ -62,6 +62,7 @@ export async function readLog(
     return {
       ...read.log,
       locationOf: read.parts?.finalLocationOf,
+      emptyStreams: file.emptyStreams?.(),
       pages: pages.length > 0 ? pages : undefined,
     };
   if (read.isClient === true) return undefined;

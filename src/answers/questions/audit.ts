@@ -22,6 +22,7 @@ import type { LogSet } from '../logSet/logSet';
 import { isFromLogGroup, type NamedLog } from '../input/namedLog';
 import { faultOfNote } from '../input/note';
 import { findDifferingCopies, findRepeatedLogs } from './differingCopies';
+import { describeGroupStreams } from './groupStreams';
 import { RecordMatches } from './recordMatches';
 import { observeLogSafety } from './logSafety';
 import { withLookedUpCalls } from './lookedUpCalls';
@@ -35,6 +36,8 @@ export interface AuditOptions extends VerdictScope {
   readonly checkpoint?: CheckpointTest | undefined;
   /** What is known of the log group that the logs were fetched from. */
   readonly safety?: GroupSafety | undefined;
+  /** Why there is no `hsmList`. */
+  readonly listFailure?: string | undefined;
 }
 
 /** Why the record of these logs is empty although they have events. */
@@ -52,8 +55,17 @@ export function whyNoRecord(logs: readonly Pick<NamedLog, 'log'>[]): string {
 export function* auditLogs(
   set: LogSet,
   rules: RuleSet,
-  { where, isPart = false, checkpoint, safety, observed = [], ...period }: AuditOptions = {},
+  options: AuditOptions = {},
 ): Steps<Verdict> {
+  const {
+    where,
+    isPart = false,
+    checkpoint,
+    safety,
+    listFailure,
+    observed = [],
+    ...period
+  } = options;
   const record = withLookedUpCalls(yield* set.record(), safety);
   const compared =
     checkpoint === undefined ? [] : [observeCheckpointTest(checkpoint, createHash('sha256'))];
@@ -62,11 +74,13 @@ export function* auditLogs(
     safety === undefined ? [] : [observeLogSafety(safety, record, isPartial, period.from)];
   const copied: readonly Fault[] = safety?.clusterCalls.mayBeCopy ? [{ kind: 'copied-group' }] : [];
   const caveats = [...new Set(set.logs.flatMap(({ input }) => input?.caveats ?? []))];
+  const streams = describeGroupStreams(set, record, safety);
   const scope = {
     readAtUsecs: set.readAtUsecs,
     ...period,
     unread: period.unread ?? set.logs.flatMap(({ unread = [] }) => unread),
     isPart: isPartial,
+    streams: streams && { ...streams, listFailure },
     faults: [...(yield* collectInputFaults(set)), ...copied],
     observed: [
       ...compared,
@@ -80,7 +94,10 @@ export function* auditLogs(
   return yield* filterVerdict(set, verdict, where);
 }
 
-/** Like `auditLogs`. If an HSM of a log group is still silent, it asks AWS whether that HSM exists, and audits again. */
+/**
+ * Like `auditLogs`, with CloudHSM's list of the HSMs of a log group. A job that skips CloudTrail may have no route to
+ * CloudHSM either, so it asks only if a stream is empty, or an HSM is still silent.
+ */
 export async function auditWithHsmList(
   set: LogSet,
   rules: RuleSet,
@@ -88,13 +105,19 @@ export async function auditWithHsmList(
   run: StepRunner,
 ): Promise<Verdict> {
   const task = l10n.t('Applying the rules');
-  const verdict = await run(auditLogs(set, rules, options), task);
-  const { listHsms } = options.safety ?? {};
-  if (listHsms === undefined || !(await run(hasOpenSilence(verdict.context), task))) return verdict;
-  const hsmList = await listHsms();
-  return hsmList === undefined
-    ? verdict
-    : run(auditLogs(set, rules, { ...options, hsmList }), task);
+  const audit = (list?: Pick<AuditOptions, 'hsmList' | 'listFailure'>) =>
+    run(auditLogs(set, rules, { ...options, ...list }), task);
+  const { safety, to = Infinity } = options;
+  if (safety?.listHsms === undefined || !rules.rules.some(({ id }) => id === 'hsm-silent'))
+    return audit();
+  const streams = describeGroupStreams(set, await run(set.record(), task), safety);
+  const isPresent = streams !== undefined && streams.readAtUsecs < to;
+  if (isPresent && (safety.isTrailSkipped !== true || streams.empty.length > 0))
+    return audit(await safety.listHsms());
+  const verdict = await audit();
+  if (!(await run(hasOpenSilence(verdict.context), task))) return verdict;
+  const list = await safety.listHsms();
+  return list.hsmList === undefined ? verdict : audit(list);
 }
 
 /** The faults that were found in reading some logs. The replay adds those of single events. */

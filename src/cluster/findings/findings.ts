@@ -10,6 +10,7 @@ import { checkAssumptions } from './detect/assumptions/assumptions';
 import { applyConditions } from './detect/conditions';
 import { findRecentSilence } from './detect/departures/recentSilence';
 import { runDetectors } from './detect/detection';
+import { observeEmptyStreams } from './detect/events/emptyStreams';
 import { reportFaults } from './detect/faultFindings';
 import { isNotable, isOpen, type Finding } from './detect/finding';
 import { applyFloors } from './detect/floors';
@@ -64,6 +65,10 @@ export function* buildVerdict(
   const reviews = given.reviews?.filter((review) => isOfCluster(review, ids)) ?? [];
   const rules = { ...given, reviews, rules: given.rules.filter(hasInput) };
   const context = yield* readContext(facts, rules, readAtUsecs);
+  // An HSM that is in service now need not have been so in a period that has ended.
+  const { streams } = scope;
+  if (streams && streams.readAtUsecs < to && !isPart && unreadFromUsecs === Infinity)
+    observed.push(yield* observeEmptyStreams(streams, context));
   const [mixed, limits] = [warnOfSeveralClusters(facts), listVerdictNotes(context)];
   const notes = [...observed.flatMap((one) => one.notes ?? []), ...mixed, ...limits.notes];
   const exceptionOf = indexExceptions(rules, facts, notes);
@@ -108,7 +113,12 @@ export function* buildVerdict(
       ? undefined
       : all.map((one) => new DescribedFinding(one));
   });
-  const notTested = [...conditions.notTested, ...listUntestedChecks(observed, rules.rules)];
+  const unchecked = listUntestedChecks(observed, rules.rules);
+  // A rule is listed once, and a check's reason is the more exact one.
+  const undecided = conditions.notTested.filter(
+    (one) => !unchecked.some(({ rule }) => rule === one.rule),
+  );
+  const notTested = [...undecided, ...unchecked];
   const reviewed = reviews.map(({ incident }) => incident);
   return {
     ...{ from, to, isPart, rules, ...order, notTested, assumptions },

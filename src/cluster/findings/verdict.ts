@@ -10,6 +10,7 @@ import type { RecordFacts } from './activity/recordFacts';
 import type { Routine } from './activity/routine';
 import type { Assumption } from './detect/assumptions/assumptions';
 import type { SilenceNotice } from './detect/departures/recentSilence';
+import type { GroupStreams } from './detect/events/emptyStreams';
 import { isOpen } from './detect/finding';
 import type { NotTested } from './detect/needs';
 import type { SourceCheck } from './detect/observations';
@@ -40,8 +41,10 @@ export interface VerdictScope {
   readonly unreadFromUsecs?: number | undefined;
   /** Whether the logs reach up to the present. By default, only those with a `readAtUsecs` do. */
   readonly isCurrent?: boolean | undefined;
-  /** Tells an HSM that no longer exists from one that is silent. It changes no id and no level. */
+  /** Tells an HSM that no longer exists from one that is silent. */
   readonly hsmList?: HsmList | undefined;
+  /** For a log group: shows the HSMs that have no events. */
+  readonly streams?: GroupStreams | undefined;
   /** What was seen outside the events. */
   readonly observed?: readonly SourceCheck[] | undefined;
 }

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
+import { printable } from '../../log/text/printable';
 import { isoTime } from '../../log/time/moments';
-import { dayMs, msToUsecs } from '../../log/time/units';
+import { dayMs } from '../../log/time/units';
 import { clusterCallNames, shareCallNames } from '../../log/trail/clusterChange';
 import { keyStoreCallNames } from '../../log/trail/keyStoreCall';
 import {
@@ -14,7 +15,13 @@ import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
 import { HumanError } from '../humanError';
 import { type LogSource, listAllStreams } from '../model/logSource';
 import type { Cluster, GroupSettings, LogStream } from '../model/logGroup';
-import { clusterId, type HealthSource, trailDays } from '../model/healthSource';
+import {
+  type ClusterFacts,
+  clusterId,
+  type HealthSource,
+  toHsmList,
+  trailDays,
+} from '../model/healthSource';
 import { logGroupNameOf } from '../model/arn';
 
 /** The result of an AWS call, which may be incomplete. */
@@ -45,9 +52,20 @@ export interface GroupSafety {
   readonly clusterCalls: CallResult<readonly TrailEvent[]>;
   /** Calls of AWS KMS on the keys in this cluster; undefined if they were not asked for. */
   readonly keyStore?: CallResult<readonly TrailEvent[]> | undefined;
-  /** Asks CloudHSM for the cluster's HSMs, at most once. Undefined if that fails, or it has no such cluster. */
-  readonly listHsms?: () => Promise<{ ids: readonly string[]; readAtUsecs: number } | undefined>;
+  /** Whether the user chose not to ask CloudTrail. */
+  readonly isTrailSkipped?: boolean;
+  /** Asks CloudHSM for the cluster's HSMs, at most once. */
+  readonly listHsms?: () => Promise<HsmListing>;
 }
+
+/** CloudHSM's list of a cluster's HSMs, or why there is none. */
+interface HsmListing {
+  readonly hsmList?: ReturnType<typeof toHsmList>;
+  readonly listFailure?: string;
+}
+
+/** An audit waits no longer for the list of HSMs, because a private network may have no route to CloudHSM. */
+const listTimeoutMs = 5000;
 
 /** The history has the calls on all log groups of a region, 50 to a page and two pages a second. */
 const maxPages = 10;
@@ -77,20 +95,25 @@ export async function readGroupSafety(
         )
       : undefined;
   const skipReason = asksTrail ? linked : l10n.t('CloudTrail was not asked.');
+  const askedAtMs = health.nowMs();
+  // The check of the cluster's account and the list of HSMs share one answer.
+  let facts: ReturnType<HealthSource['facts']> | undefined;
+  const readFacts = (stopped = signal) => (facts ??= health.facts(cluster, stopped));
   const [settings, streams, calls] = await Promise.all([
     tryCall(source.settings(cluster, signal), undefined),
     tryCall(listAllStreams(source, cluster, signal), []),
-    lookUpCalls(cluster, hasKeyStore, health, signal, skipReason),
+    lookUpCalls(cluster, hasKeyStore, health, readFacts, signal, skipReason),
   ]);
   signal?.throwIfAborted();
   const { retentionChanges, clusterCalls } = calls;
   // Otherwise a missing permission would hide a deleted cluster, or a copy that was cut off.
   const mayBeGone =
     clusterCalls.isOwnerUnchecked && !areEventsArriving(streams.value, health.nowMs());
-  let hsmList: ReturnType<typeof readHsmList> | undefined;
+  let listing: Promise<HsmListing> | undefined;
   return {
     logGroup,
-    listHsms: () => (hsmList ??= readHsmList(cluster, health, signal)),
+    isTrailSkipped: !asksTrail,
+    listHsms: () => (listing ??= readHsmList(readFacts, askedAtMs, signal)),
     settings,
     streams,
     historyFromMs: health.nowMs() - trailDays * dayMs,
@@ -121,14 +144,25 @@ export function hasUnreadParts(safety: GroupSafety): boolean {
   return parts.some((part) => part?.unread !== undefined);
 }
 
+type FactsReader = (signal?: AbortSignal) => Promise<ClusterFacts | undefined>;
+
 async function readHsmList(
-  cluster: Cluster,
-  health: HealthSource,
+  readFacts: FactsReader,
+  askedAtMs: number,
   signal: AbortSignal | undefined,
-) {
-  const readAtUsecs = msToUsecs(health.nowMs());
-  const { value } = await tryCall(health.facts(cluster, signal), undefined);
-  return value && { ids: value.hsms.map(({ id }) => id), readAtUsecs };
+): Promise<HsmListing> {
+  const timeout = AbortSignal.timeout(listTimeoutMs);
+  try {
+    const facts = await readFacts(AbortSignal.any([timeout].concat(signal ?? [])));
+    return facts === undefined
+      ? { listFailure: l10n.t('CloudHSM does not list the cluster in this account and region.') }
+      : { hsmList: toHsmList(facts.hsms, askedAtMs) };
+  } catch (error) {
+    if (timeout.aborted)
+      return { listFailure: l10n.t('CloudHSM did not answer within 5 seconds.') };
+    if (error instanceof HumanError) return { listFailure: printable(error.message, 1000) };
+    throw error;
+  }
 }
 
 function areEventsArriving(streams: readonly LogStream[], nowMs: number): boolean {
@@ -159,7 +193,8 @@ async function tryCall<Value>(
 async function lookUpCalls(
   cluster: Cluster,
   hasKeyStore: boolean,
-  health: Pick<HealthSource, 'trail' | 'facts'>,
+  health: Pick<HealthSource, 'trail'>,
+  readFacts: FactsReader,
   signal: AbortSignal | undefined,
   skipReason: string | undefined,
 ): Promise<
@@ -226,7 +261,7 @@ async function lookUpCalls(
   const keyStore = hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined;
   const clusterCalls = await onClusters();
   const calls = [...clusterCalls.value, ...(keyStore?.value ?? [])];
-  const doubt = failure ? undefined : await checkOwnership(cluster, calls, health, signal);
+  const doubt = failure ? undefined : await checkOwnership(cluster, calls, readFacts);
   return {
     deletions: { ...deletions, ...doubt },
     retentionChanges: { ...retentionChanges, ...doubt },
@@ -244,8 +279,7 @@ async function lookUpCalls(
 async function checkOwnership(
   cluster: Cluster,
   calls: readonly TrailEvent[],
-  health: Pick<HealthSource, 'facts'>,
-  signal: AbortSignal | undefined,
+  readFacts: FactsReader,
 ): Promise<Omit<CallResult<unknown>, 'value'> | undefined> {
   // The copy of a backup names its cluster in another region too.
   const namesIt = ({ name, change, keyStore, rejection }: TrailEvent): boolean =>
@@ -253,7 +287,7 @@ async function checkOwnership(
     rejection === undefined &&
     !/^(?:Delete|Modify)Backup/.test(name);
   if (calls.some(namesIt)) return undefined;
-  const listed = await tryCall(health.facts(cluster, signal), undefined);
+  const listed = await tryCall(readFacts(), undefined);
   if (listed.value !== undefined) return undefined;
   if (listed.unread !== undefined) {
     const unread = l10n.t(

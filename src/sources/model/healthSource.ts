@@ -1,7 +1,7 @@
 import type { HsmMetricName, PublishedMetric } from '../../log/reference/metrics';
 import type { ListPage } from './listPage';
 import { type Cluster, clusterFromLogGroup } from './logGroup';
-import { hourMs, type MsRange } from '../../log/time/units';
+import { hourMs, type MsRange, msToUsecs } from '../../log/time/units';
 
 /**
  * A cluster's metrics, alarms, state and CloudTrail events. Each call needs its own permission, and
@@ -79,6 +79,15 @@ export interface HsmFacts {
 /** Whether an HSM in this state should produce logs and metrics. Source: API Reference, Hsm. */
 export function isInService(state: string | undefined): boolean {
   return state !== 'CREATE_IN_PROGRESS' && state !== 'DELETE_IN_PROGRESS';
+}
+
+/** The HSMs of a cluster as an audit takes them. */
+export function toHsmList(hsms: readonly HsmFacts[], readAtMs: number) {
+  return {
+    ids: hsms.map(({ id }) => id),
+    inService: hsms.filter(({ state }) => isInService(state)).map(({ id }) => id),
+    readAtUsecs: msToUsecs(readAtMs),
+  };
 }
 
 /** CloudWatch can take this long to update a stream's last event time. */

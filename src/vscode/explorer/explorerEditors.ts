@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import { msToUsecs } from '../../log/time/units';
 import { getOrAdd } from '../../log/collections/maps';
 import type { HoldRequest, HeldLogs } from '../decodedText/decodedDocuments';
 import { parseExplorerUri, explorerUri } from '../addresses/explorerAddress';
 import { mergedName } from '../addresses/tabName';
 import type { KnownListings } from '../listings/knownListings';
 import { HumanError } from '../../sources/humanError';
+import { toHsmList } from '../../sources/model/healthSource';
 import {
   openExplorerSource,
   type ExplorerSource,
@@ -273,10 +273,10 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
   private async listHsms(tab: ExplorerTab): Promise<void> {
     const { listHsms, loading, nowMs } = tab.document.source;
     if (listHsms === undefined || loading.isSuspended) return;
-    const readAtUsecs = msToUsecs(nowMs());
+    const readAtMs = nowMs();
     try {
       const hsms = await listHsms(tab.closed);
-      tab.setCurrentHsms(hsms && { ids: hsms.map(({ id }) => id), readAtUsecs });
+      tab.setCurrentHsms(hsms && toHsmList(hsms, readAtMs));
     } catch (error) {
       if (!tab.isClosed && !(error instanceof HumanError)) this.host.logError(error);
     }

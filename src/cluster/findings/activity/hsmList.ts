@@ -4,6 +4,8 @@ import type { Hsm } from '../../record/tables/hsms';
 /** The HSMs that AWS lists for a cluster. There is no such list for a cluster that AWS did not return. */
 export interface HsmList {
   readonly ids: readonly string[];
+  /** Those that are not being created or deleted. */
+  readonly inService: readonly string[];
   readonly readAtUsecs: number;
 }
 

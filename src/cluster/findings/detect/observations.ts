@@ -28,7 +28,7 @@ export interface ObservedItem extends Pick<FactRow, 'sinceUsecs' | 'amounts'> {
   readonly events?: readonly EventRef[] | undefined;
 }
 
-/** What a rule of the method `observation` reports as one finding. Exceptions apply to each member. */
+/** What a source check reports as one finding. Exceptions apply to each member. */
 export interface ObservationGroup<Item extends ObservedItem = ObservedItem> {
   /** The id of the rule. */
   readonly rule: string;
@@ -39,6 +39,8 @@ export interface ObservationGroup<Item extends ObservedItem = ObservedItem> {
   /** In time order, if they have times. Without members there is no finding. */
   readonly members: readonly Item[];
   readonly sure: FactRow['sure'];
+  /** For a state that is a failure: from when the log shows it, Unix µs. */
+  readonly ongoingFromUsecs?: number;
   describe(members: readonly Item[]): Wording;
 }
 
@@ -72,8 +74,12 @@ export function reportObservations(
   context: AuditContext,
   found: readonly Finding[],
 ): readonly Finding[] {
-  const rowOf = (one: ObservedItem, sure: FactRow['sure']): FactRow<ColumnOf<'observations'>> => ({
-    timeUsecs: one.timeUsecs ?? context.facts.endUsecs,
+  const rowOf = (
+    one: ObservedItem,
+    { sure, ongoingFromUsecs }: ObservationGroup,
+  ): FactRow<ColumnOf<'observations'>> => ({
+    timeUsecs: one.timeUsecs ?? ongoingFromUsecs ?? context.facts.endUsecs,
+    lastUsecs: ongoingFromUsecs && context.facts.endUsecs,
     sinceUsecs: one.sinceUsecs,
     amounts: one.amounts,
     involved: { users: [one.user], keys: [one.key], hsms: one.hsm === undefined ? [] : [one.hsm] },
@@ -89,9 +95,7 @@ export function reportObservations(
     );
     const [first] = members;
     if (rule === undefined || first === undefined) return [];
-    const byRow = new Map<FactRow, ObservedItem>(
-      members.map((one) => [rowOf(one, group.sure), one]),
-    );
+    const byRow = new Map<FactRow, ObservedItem>(members.map((one) => [rowOf(one, group), one]));
     const subjects = members.map(({ subject }) => subject).sort();
     const subject = members.length === 1 ? first.subject : hashOf(subjects.join('\n'));
     return {
@@ -99,6 +103,7 @@ export function reportObservations(
       rows: [...byRow.keys()],
       describe: (rows) => group.describe(rows.flatMap((row) => byRow.get(row) ?? [])),
       why: () => group.why,
+      isOngoing: group.ongoingFromUsecs !== undefined,
       joins: 'none',
       anchor: { subject, isDated: first.timeUsecs !== undefined, isGroup: members.length > 1 },
     };
@@ -123,6 +128,7 @@ export function listUntestedChecks(
     });
 }
 
+/** Undefined if the rule is off, or if a team's rule, which has no method, has replaced it. */
 function observingRule(rules: readonly Rule[], id: string): Rule | undefined {
-  return rules.find((rule) => rule.id === id && rule.method === 'observation');
+  return rules.find((rule) => rule.id === id && rule.method !== undefined);
 }

@@ -120,7 +120,8 @@ const definitions = {
     readings:
       'Either these HSMs were deleted and write no marker, or they are cut off or the ends of their logs were removed. CloudTrail shows each DeleteHsm.',
     rules: ['hsm-silent'],
-    explains: ({ rows }, { facts }) => endUsecsOf(rows) >= facts.endUsecs,
+    // A silence with an anchor is that of an HSM that CloudHSM lists, so no deletion explains it.
+    explains: ({ rows, anchor }, { facts }) => !anchor && endUsecsOf(rows) >= facts.endUsecs,
     measure: measures.countEndMarkers,
   },
   'rare-gaps': {

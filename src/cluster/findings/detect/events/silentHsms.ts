@@ -96,9 +96,24 @@ export function* hasOpenSilence(context: AuditContext): Steps<boolean> {
   return (yield* context.shared(findHsmSilences)).some(({ isOpen }) => isOpen);
 }
 
+/** How many logins the cluster logged in a time; undefined if they are too few or too close together to show a silence. */
+export function countMissedLogins(
+  fromUsecs: number,
+  toUsecs: number,
+  { facts, thresholds, history: { loginTimes } }: AuditContext,
+): number | undefined {
+  const from = firstAtLeast(loginTimes, fromUsecs + copyDelayUsecs);
+  const to = firstAtLeast(loginTimes, toUsecs - copyDelayUsecs);
+  if (to - from < thresholds.silenceLogins) return undefined;
+  // Running clients log in to an HSM that has just joined, and to no other.
+  const missed = loginTimes.subarray(from, to).filter((login) => !facts.isJoinTime(login));
+  const length = (missed.at(-1) ?? 0) - (missed[0] ?? 0);
+  const isSilence = missed.length >= thresholds.silenceLogins && length > thresholds.silenceLength;
+  return isSilence ? to - from : undefined;
+}
+
 export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[]> {
   const { facts, thresholds } = context;
-  const { loginTimes } = context.history;
   const { record, endUsecs, isPart, unreadFromUsecs } = facts;
   const found: Silence[] = [];
   const allExpired = record.logs.flatMap(({ expired = [] }) => expired);
@@ -110,16 +125,11 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const timeUsecs = before.timeUsecs;
       const lastUsecs = Math.min(after?.timeUsecs ?? endUsecs, unreadFromUsecs);
-      const from = firstAtLeast(loginTimes, timeUsecs + copyDelayUsecs);
       // Expired events may have ended the silence, or the HSM.
       const unknownFrom = expired.filter((one) => one.to > timeUsecs).map((one) => one.from);
       const until = Math.min(after?.timeUsecs ?? Infinity, unreadFromUsecs, ...unknownFrom);
-      const to = firstAtLeast(loginTimes, until - copyDelayUsecs);
-      if (to - from < thresholds.silenceLogins) return;
-      // Running clients log in to an HSM that has just joined, and to no other.
-      const missed = loginTimes.subarray(from, to).filter((login) => !facts.isJoinTime(login));
-      const length = (missed.at(-1) ?? 0) - (missed[0] ?? 0);
-      if (missed.length < thresholds.silenceLogins || length <= thresholds.silenceLength) return;
+      const logins = countMissedLogins(timeUsecs, until, context);
+      if (logins === undefined) return;
       if (facts.gapsBetween(timeUsecs + 1, lastUsecs - 1, hsm).length > 0) return;
       // Only unbroken sequence numbers prove that nothing was left unloaded.
       if (
@@ -129,7 +139,7 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
         return;
       rows.push({
         ...buildAbsenceRow({ timeUsecs, lastUsecs, hsm }, [before.ref, after?.ref]),
-        logins: to - from,
+        logins,
         isOpen: after === undefined,
       });
     };

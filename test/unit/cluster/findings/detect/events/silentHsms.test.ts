@@ -272,7 +272,7 @@ describe('a silence during which events may have expired before they were read',
 
 describe('a silence of an HSM that AWS does not list', () => {
   const listedAt = (second: number): ScriptScope => ({
-    hsmList: { ids: [hsmIdOf('a')], readAtUsecs: atSecond(second) },
+    hsmList: { ids: [hsmIdOf('a')], inService: [hsmIdOf('a')], readAtUsecs: atSecond(second) },
   });
 
   it('is still ongoing if the list is older than the HSM’s last event', () => {

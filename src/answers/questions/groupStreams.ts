@@ -1,0 +1,47 @@
+import type { EmptyStream, GroupStreams } from '../../cluster/findings/detect/events/emptyStreams';
+import { isHsmName } from '../../log/syntax/hsmId';
+import { dayUsecs, msToUsecs } from '../../log/time/units';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import type { ClusterRecord } from '../../cluster/record/clusterRecord';
+import type { LogSet } from '../logSet/logSet';
+
+/** Finds the HSMs' streams in which CloudWatch has no event. Undefined unless a log group was read in full. */
+export function describeGroupStreams(
+  set: LogSet,
+  record: ClusterRecord,
+  safety: GroupSafety | undefined,
+): GroupStreams | undefined {
+  const { emptyStreams, readAtMs } = set.logs.find((log) => log.emptyStreams !== undefined) ?? {};
+  if (emptyStreams === undefined || readAtMs === undefined) return undefined;
+  const listed = new Map(safety?.streams.value.map((stream) => [stream.name, stream]));
+  const readAtUsecs = msToUsecs(readAtMs);
+  const keptFromUsecs =
+    readAtUsecs - (safety?.settings.value?.retentionDays ?? Infinity) * dayUsecs;
+  const lapsed = findLapsedHsms(record);
+  const streams = [
+    ...emptyStreams,
+    ...[...lapsed.keys()].flatMap((name) => listed.get(name) ?? []),
+  ];
+  const empty = streams.flatMap(({ name, creationTime, lastEventTime = 0 }): EmptyStream | [] => {
+    if (!isHsmName(name) || creationTime === undefined) return [];
+    const createdUsecs = msToUsecs(creationTime);
+    const times = [createdUsecs, msToUsecs(lastEventTime), keptFromUsecs, lapsed.get(name) ?? 0];
+    return { hsm: name, createdUsecs, emptyFromUsecs: Math.max(...times) };
+  });
+  const read = new Set([...record.hsms, ...emptyStreams].map(({ name }) => name));
+  const isWhole =
+    safety !== undefined &&
+    safety.streams.unread === undefined &&
+    safety.streams.value.every(({ kind, name }) => kind !== 'hsm' || read.has(name));
+  return { readAtUsecs, empty, names: isWhole ? new Set(listed.keys()) : undefined };
+}
+
+/** The HSMs whose cached events are followed only by a time that expired unread, and the end of that time in Unix µs. */
+function findLapsedHsms({ hsms, logs }: ClusterRecord): ReadonlyMap<string, number> {
+  const lastUsecs = new Map(hsms.map((hsm) => [hsm.name, hsm.lastUsecs]));
+  const lapses = logs
+    .flatMap(({ expired = [] }) => expired)
+    .filter(({ hsm, to }) => to > (lastUsecs.get(hsm) ?? Infinity))
+    .sort((one, other) => one.to - other.to);
+  return new Map(lapses.map(({ hsm, to }) => [hsm, to]));
+}
