@@ -49,6 +49,7 @@ export async function auditCluster(
   if (verifying === undefined) return exitCodes.failed;
   const cluster = await readCluster(args, io, problems, {
     isJudged: true,
+    notesExpiry: true,
     onBatch: (file, batch) => verifying.tester?.add(file, batch),
   });
   if (cluster === undefined) return exitCodes.failed;

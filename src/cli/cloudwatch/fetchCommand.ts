@@ -21,6 +21,8 @@ import {
   listRequestedStreams,
   retryReporter,
 } from '../connection/connectionOptions';
+import { findAbsence, printAbsence } from '../connection/absenceNote';
+import { allTime } from '../../sources/model/timeRange';
 import { bufferUntilRecognised } from '../../answers/input/clientLineSplitter';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
@@ -102,8 +104,10 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     onProgress: ({ events, pages, pagesLeft }) =>
       progress.update(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
   });
+  let firstMs = Infinity;
   await progress.during(async () => {
     for await (const events of bufferUntilRecognised(fetched.events())) {
+      firstMs = Math.min(firstMs, events[0]?.event.timestamp ?? Infinity);
       if (fetched.unread.length > 0) io.requireExitCode?.();
       const found = filterEntries(query, events);
       diagnosis?.observe(events, found.length);
@@ -131,6 +135,11 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     printNote(io, sentence);
     // An empty result for a period or search is valid, so it must replace an earlier output file.
     if (!isPart && where === undefined) io.markNothingRead?.();
+  }
+  if (unread.length === 0) {
+    const isPartial = last !== undefined || range.from > allTime.from || range.to < allTime.to;
+    const request = { source, cluster, streams, range, firstMs, isPartial, signal };
+    printAbsence(io, await findAbsence(request));
   }
   printNote(io, ...clockSkewNotes(args, source), ...unreadMessages(unread));
   return { isWhole: unread.length === 0, hasMatch: printer.count > 0 };

@@ -13,6 +13,8 @@ import { HumanError } from '../../sources/humanError';
 import { Retries } from '../../sources/retries';
 import { searchableRange } from '../../sources/search/logSearch';
 import { searchEntries } from '../../sources/search/newestSearch';
+import { joinSentences } from '../../cluster/phrases';
+import { findAbsence } from '../connection/absenceNote';
 import type { CommandArgs } from '../command';
 import { listRequestedStreams, retryReporter } from '../connection/connectionOptions';
 import type { Io } from '../io';
@@ -82,8 +84,14 @@ export function createKnownEntryFilter(
     entries.filter(({ stream, event }) => filters.get(stream.name)?.([event]).length !== 0);
 }
 
-/** For a tail that has nothing to show so far: says when the last event was, and how to see earlier ones. */
-export async function describeQuiet(request: BacklogRequest): Promise<string> {
+/**
+ * For a tail that has nothing to show so far: says when the last event was, and how to see earlier ones.
+ * @param isRetentionNamed whether a note has said which events have expired
+ */
+export async function describeQuiet(
+  request: BacklogRequest,
+  isRetentionNamed: boolean,
+): Promise<string> {
   const { range, args } = request;
   const format = (ms: number): string => formatSecond(msToUsecs(ms), args.values.local === true);
   const nothing = l10n.t('Nothing to show since {0}.', format(range.from));
@@ -95,7 +103,7 @@ export async function describeQuiet(request: BacklogRequest): Promise<string> {
     const { entries, unread } = await fetchLast(request, { ...range, from: 0 }, { count: 1 });
     const last = entries.at(-1)?.event.timestamp;
     if (unread.length > 0) return `${nothing} ${advice}`;
-    if (last === undefined) return await describeEmpty(request, format);
+    if (last === undefined) return await describeEmpty(request, format, isRetentionNamed);
     const fact =
       last < range.from
         ? l10n.t('The last event was at {0}.', format(last))
@@ -112,11 +120,23 @@ export async function describeQuiet(request: BacklogRequest): Promise<string> {
 async function describeEmpty(
   { source, cluster, range, signal, args }: BacklogRequest,
   format: (ms: number) => string,
+  isRetentionNamed: boolean,
 ): Promise<string> {
   const streams: readonly KnownStream[] = await listRequestedStreams(args, source, cluster, signal);
   const last = streams.reduce((most, { lastEventTime = 0 }) => Math.max(most, lastEventTime), 0);
-  if (last >= range.to) return l10n.t('There are no events before {0}.', format(range.to));
-  return last > 0 && last < range.from
-    ? l10n.t('The last event was at {0}, and has expired.', format(last))
-    : l10n.t('There are no events yet.');
+  const isPartial = last >= range.to;
+  const read = { source, cluster, streams, range, firstMs: Infinity, isPartial, signal };
+  const absence = isRetentionNamed ? undefined : await findAbsence(read);
+  // Without the retention, its sentence is the one about the last event.
+  const cause = absence?.namesRetention === false ? undefined : absence?.sentence;
+  if (isPartial)
+    return joinSentences(l10n.t('There are no events before {0}.', format(range.to)), cause);
+  const hasExpired = isRetentionNamed || absence?.namesRetention !== undefined;
+  if (last > 0 && (hasExpired || last < range.from))
+    return joinSentences(
+      l10n.t('The last event was at {0}, and has expired.', format(last)),
+      cause,
+    );
+  const none = hasExpired ? l10n.t('There are no events.') : l10n.t('There are no events yet.');
+  return joinSentences(none, cause);
 }

@@ -16,6 +16,9 @@ import {
   runUntilInterrupted,
 } from './eventRequest';
 import { connectionOptions } from '../connection/connectionOptions';
+import { printAbsence } from '../connection/absenceNote';
+import type { Absence } from '../../sources/noLogs/absence';
+import { findAbsenceOfSearch } from './searchCommand';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, buildSearchQuery, validateFilters, filterOptions } from './searchOptions';
@@ -88,8 +91,13 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
   };
   let sinceMs = (now: number): number => (count === 0 ? now : rangeAt(now).from);
   let dropKnown = (entries: readonly PrintedEvent[]) => entries;
-  if (count === undefined) printRange(args, io, request.range);
-  else if (count > 0) {
+  let expiry: Absence | undefined;
+  if (count === undefined) {
+    printRange(args, io, request.range);
+    // Only about `--since`. Whether the log has any event is known once the backlog is read.
+    expiry = await findAbsenceOfSearch(request, start, signal);
+    printAbsence(io, expiry);
+  } else if (count > 0) {
     const range = { from: resolved.range.from, to: request.range.to };
     printRange(args, io, range);
     const { entries, unread } = await readBacklog(
@@ -107,6 +115,8 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
       return { isWhole: signal.aborted || unread.length === 0, hasMatch: printer.count > 0 };
     }
     if (entries.length === 0) printNote(io, l10n.t('No event matches so far.'));
+    const firstMs = entries[0]?.event.timestamp ?? Infinity;
+    printAbsence(io, await findAbsenceOfSearch({ ...request, range }, firstMs, signal));
     // The tail overlaps the backlog, so that no event is lost that was still on its way.
     const recent = Math.min(range.to, start + (source.clockAhead ?? 0)) - defaultLookbackMs;
     sinceMs = () =>
@@ -137,7 +147,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     },
     onBacklogEnd() {
       if (count !== undefined || printer.count > 0) return;
-      quietNote = describeQuiet(request).then((sentence) => {
+      quietNote = describeQuiet(request, expiry?.sentence !== undefined).then((sentence) => {
         if (printer.count === 0 && !signal.aborted) printNote(io, sentence);
       });
     },

@@ -191,6 +191,7 @@ export async function connectToCloudWatch(
       printOnce(io, l10n.t(sentence, name, account, printable(others.join(' '), Infinity)));
     },
     onListRetry: retriesLists ? retryReporter(io) : undefined,
+    remembersSettings: true,
     ...(io.rates && { rates: io.rates }),
     ...options,
   });

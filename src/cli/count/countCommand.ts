@@ -73,7 +73,7 @@ export const countCommand: CliCommand = {
       : validateReading(args),
   async run(args, io) {
     const problems = new InputProblems(io);
-    const set = await readLogSet(args, io, problems);
+    const set = await readLogSet(args, io, problems, { notesExpiry: true });
     const by = fieldsOf(args);
     const per = countPeriods.find((period) => period === args.values.per);
     try {

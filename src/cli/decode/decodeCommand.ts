@@ -60,6 +60,7 @@ export const decodeCommand: CliCommand = {
     const given = await openOperands(args, preview?.listenTo(io) ?? io, problems, {
       hasClients: true,
       isStreamed: true,
+      notesExpiry: true,
       needsHistory: needsHistory(args, io),
       last: lastEventsOfGroup(args, io, (batch) => where?.observeFetched(batch)),
     });

@@ -10,10 +10,11 @@ import { awsCauseOf } from '../../sources/cloudwatch/errors/awsErrorKind';
 import { cacheFolder } from '../../sources/files/pathNames';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, listAllStreams } from '../../sources/model/logSource';
+import type { KnownStream } from '../../sources/model/logGroup';
 import { allTime } from '../../sources/model/timeRange';
 import { type MsRange, usecsToMs } from '../../log/time/units';
 import { archiveNotes, findExpiredTimes } from '../../answers/input/archiveNotes';
-import type { Note } from '../../answers/input/note';
+import { type Note, noteText } from '../../answers/input/note';
 import {
   type ExpiringLog,
   fetchClusterHsms,
@@ -29,6 +30,7 @@ import {
   retryReporter,
   connectToCloudWatch,
 } from '../connection/connectionOptions';
+import { findAbsence } from '../connection/absenceNote';
 import { parseGroupOperand, validateGroups } from '../connection/groupOperands';
 import { toFetchedBatches } from '../../answers/input/fetchedBatch';
 import { ClientLineSplitter } from '../../answers/input/clientLineSplitter';
@@ -49,6 +51,8 @@ interface GroupOptions {
   readonly last?: LastEvents | undefined;
   /** Whether findings or an exit code depend on which events have expired. */
   readonly isJudged?: boolean | undefined;
+  /** The period that was asked for, if a note is to say which of its events have expired. */
+  readonly explained?: MsRange | undefined;
   readonly onFetched?: ((events: number) => void) | undefined;
 }
 
@@ -64,12 +68,14 @@ export function openGroupLog(
 ): ExpiringLog {
   let source: LogSource | undefined;
   let fetched: GroupFetch | undefined;
+  let emptyStreams: readonly KnownStream[] | undefined;
+  const isPartial = (options.period ?? options.last) !== undefined;
   const asksTrail = args.values['no-cloudtrail'] !== true;
   const begun = io.nowMs?.() ?? systemClock.nowMs();
   return {
     name,
     isSingleUse: true,
-    isPartial: (options.period ?? options.last) !== undefined,
+    isPartial,
     get readAtMs() {
       return begun + (source?.clockAhead ?? 0);
     },
@@ -80,6 +86,7 @@ export function openGroupLog(
             fetched.unread.map(({ stream, range }) => ({ stream: stream.name, range })),
           )
         : [],
+    emptyStreams: () => emptyStreams,
     notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
     hsms: async () => source && fetchClusterHsms(source, parseGroupOperand(name)),
     async safety(hasKeyStore) {
@@ -103,17 +110,32 @@ export function openGroupLog(
         const mistake = validateGroups(own);
         if (mistake !== undefined) throw new HumanError(`${mistake}.`);
         source = await connectToCloudWatch(own, io, signal);
-        fetched = await createGroupFetch(source, own, io, signal, options);
+        const group = await createGroupFetch(source, own, io, signal, options);
+        const { streams } = group;
+        fetched = group.fetched;
+        const reading = { source, cluster: parseGroupOperand(name), streams, isPartial, signal };
+        const explain = async (firstMs: number): Promise<void> => {
+          const { explained: range } = options;
+          if (range === undefined || group.fetched.unread.length > 0) return;
+          const { sentence } = (await findAbsence({ ...reading, range, firstMs })) ?? {};
+          if (sentence !== undefined) printNote(io, noteText({ file: name, sentence }));
+        };
+        const seen = new Set<string>();
         // Named streams are not listed, so the log group may not exist.
         mayBePath &&= namedStreams(own) !== undefined;
         const clients = options.hasClients ? new ClientLineSplitter() : undefined;
         for await (const events of fetched.events()) {
           mayBePath = false;
+          // At once, because the reader may stop before the end.
+          if (seen.size === 0 && events[0]) await explain(events[0].event.timestamp);
+          for (const { stream } of events) seen.add(stream.name);
           if (omissionNotes(name, fetched).length > 0) io.requireExitCode?.();
           options.onFetched?.(events.length);
           yield* toFetchedBatches(events, clients);
         }
         if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
+        if (seen.size === 0) await explain(Infinity);
+        if (!isPartial) emptyStreams = streams.filter((stream) => !seen.has(stream.name));
       } catch (error) {
         if (mayBePath && !signal.aborted)
           printNote(
@@ -161,7 +183,7 @@ async function createGroupFetch(
   io: Io,
   signal: AbortSignal,
   { sinceMs = allTime.from, period, last, isJudged }: GroupOptions,
-): Promise<GroupFetch> {
+): Promise<{ readonly fetched: GroupFetch; readonly streams: readonly KnownStream[] }> {
   const cluster = parseGroupOperand(args.operands[0] ?? '');
   const folder = stringValue(args, 'cache');
   const refetch = stringValue(args, 'refetch');
@@ -169,9 +191,11 @@ async function createGroupFetch(
     if (refetch !== undefined) printNote(io, l10n.t('--refetch has no effect without --cache.'));
     const streams = await listRequestedStreams(args, source, cluster, signal);
     const request = { source, streams, signal, last, onRetry: retryReporter(io) };
-    return period === undefined
-      ? new OrderedFetch({ ...request, range: { ...allTime, from: sinceMs } })
-      : new PeriodFetch({ ...request, range: period });
+    const fetched =
+      period === undefined
+        ? new OrderedFetch({ ...request, range: { ...allTime, from: sinceMs } })
+        : new PeriodFetch({ ...request, range: period });
+    return { fetched, streams };
   }
   // Always list the streams: the cache needs their ARNs and their creation and ingestion times.
   const listed = await listAllStreams(source, cluster, signal).catch((error: unknown) => {
@@ -186,14 +210,15 @@ async function createGroupFetch(
   });
   const { region, endpoint = '' } = await resolveConnection(args);
   const redirected = (await source.endpoints?.()) ?? [];
-  return new ArchivedStreams({
+  const names = namedStreams(args);
+  const fetched = new ArchivedStreams({
     source,
     folder,
     key: [region, endpoint, ...redirected.map(({ url }) => url)],
     cluster,
     listed,
     isJudged,
-    names: namedStreams(args),
+    names,
     refetchMs: refetch === undefined ? undefined : Math.ceil(usecsToMs(parseAmount(refetch))),
     clock: systemClock,
     random: () => Math.random(),
@@ -201,4 +226,6 @@ async function createGroupFetch(
     onRetry: retryReporter(io),
     tell: (sentence) => printNote(io, sentence),
   });
+  const named = names?.map((name) => listed.find((one) => one.name === name) ?? { cluster, name });
+  return { fetched, streams: named ?? listed };
 }

@@ -49,6 +49,8 @@ interface ReadingOptions {
   readonly hasClients?: boolean | undefined;
   /** Whether findings or an exit code depend on which events have expired. */
   readonly isJudged?: boolean | undefined;
+  /** Whether a note says that a log group's events have expired, if the answer lacks them. */
+  readonly notesExpiry?: boolean | undefined;
   /** Whether a pipe's lines are printed as they arrive. */
   readonly isStreamed?: boolean;
   /** Whether events outside the period can affect the output. By default they can. */
@@ -68,6 +70,7 @@ export async function openOperands(
     needsHistory = true,
     last,
     isJudged,
+    notesExpiry,
   }: ReadingOptions = {},
 ): Promise<readonly LogFile[]> {
   const { groups, files } = await splitOperands(args, io, problems);
@@ -79,6 +82,7 @@ export async function openOperands(
   const range = groups.length > 0 ? toMsRange(resolvePeriod(args, io).time) : allTime;
   const hasPeriod = range.from > allTime.from || range.to < allTime.to;
   const onFetched = couldCache ? cacheHint(io, hasPeriod ? 1 : manyEvents) : undefined;
+  const explained = notesExpiry ? range : undefined;
   const logOf = (group: string): LogFile => {
     // The lines of a client log are numbered from the start of their stream.
     const isOfHsms = parseGroupOperand(group).name.startsWith('cluster-');
@@ -89,8 +93,8 @@ export async function openOperands(
       own,
       io,
       isPartial
-        ? { hasClients, period: hasPeriod ? range : undefined, last }
-        : { hasClients, onFetched, isJudged },
+        ? { hasClients, explained, period: hasPeriod ? range : undefined, last }
+        : { hasClients, explained, onFetched, isJudged },
     );
   };
   return [
@@ -140,7 +144,7 @@ export const recordOptions: Readonly<Record<string, CliOption>> = {
   ...clusterOptions,
 };
 
-interface LogSetOptions extends Pick<ReadingOptions, 'hasClients' | 'isJudged'> {
+interface LogSetOptions extends Pick<ReadingOptions, 'hasClients' | 'isJudged' | 'notesExpiry'> {
   /** Receives every batch. */
   readonly onBatch?: (file: LogFile, batch: Batch) => void;
 }

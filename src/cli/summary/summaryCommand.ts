@@ -46,7 +46,7 @@ export const summaryCommand: CliCommand = {
   validate: validateReading,
   async run(args, io) {
     const problems = new InputProblems(io);
-    const files = await openOperands(args, io, problems, { hasClients: true });
+    const files = await openOperands(args, io, problems, { hasClients: true, notesExpiry: true });
     const named = await preloadNames(files, args, io, problems);
     const where = await SearchedFiles.of(args, named, io);
     const logs = (where ?? named).files;

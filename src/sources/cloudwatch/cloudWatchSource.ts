@@ -23,6 +23,7 @@ import type {
   KnownStream,
   LogStream,
 } from '../model/logGroup';
+import { getOrAdd } from '../../log/collections/maps';
 import { endOfTimeMs } from '../model/timeRange';
 import { accountOf } from '../model/arn';
 import { clusterId, type HealthSource } from '../model/healthSource';
@@ -55,6 +56,8 @@ export interface CloudWatchOptions extends ServiceClientOptions, GroupChoice {
   readonly rates?: RequestRates;
   /** Turns on retries of list requests, and is called when they fail repeatedly. */
   readonly onListRetry?: RetryListener | undefined;
+  /** Whether a log group's settings are asked for only once, for a source that serves one reading. */
+  readonly remembersSettings?: boolean;
 }
 
 /** Reads the clusters of one account and region from CloudWatch Logs, on demand. */
@@ -67,6 +70,8 @@ export class CloudWatchSource implements LogSource {
   private clockSkewMs = 0;
   /** Whether all retries of the last request for settings failed. Later callers then do not wait again. */
   private areSettingsDown = false;
+  /** By log group. */
+  private readonly knownSettings = new Map<string, Promise<GroupSettings | undefined>>();
   private healthSource: Promise<HealthSource> | undefined;
   readonly insights: InsightsSource;
   readonly hasLinkedAccounts: boolean;
@@ -129,10 +134,27 @@ export class CloudWatchSource implements LogSource {
     return this.rates.of('GetLogEvents');
   }
 
-  async settings(
+  settings(
     { logGroup }: Cluster,
     signal?: AbortSignal,
     keepsTrying = true,
+  ): Promise<GroupSettings | undefined> {
+    const read = () => this.readSettings(logGroup, signal, keepsTrying);
+    if (this.options.remembersSettings !== true) return read();
+    return getOrAdd(this.knownSettings, logGroup, () =>
+      read().catch((error: unknown) => {
+        // Only a refusal would be the same the next time.
+        if (classifyAwsError(awsCauseOf(error), this.connection) !== 'accessDenied')
+          this.knownSettings.delete(logGroup);
+        throw error;
+      }),
+    );
+  }
+
+  private async readSettings(
+    logGroup: string,
+    signal: AbortSignal | undefined,
+    keepsTrying: boolean,
   ): Promise<GroupSettings | undefined> {
     const group = await this.lists
       .findGroup(logGroup, signal, keepsTrying && !this.areSettingsDown)

@@ -1,0 +1,135 @@
+import assert from 'node:assert/strict';
+import type { Endpoint } from '../../../endpoint/server';
+import { applyRetention, type HsmLives, seedLives } from '../../../fixtures/cluster/expiringGroup';
+import { temporaryFolder } from '../../../host/temporaryFolder';
+import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+
+const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
+const expired = /keeps events for 30 days, so those before [\d :-]+ UTC have expired\./;
+
+const commands: readonly (readonly string[])[] = [
+  ['fetch'],
+  ['fetch', '--tail', '500'],
+  ['fetch', '--where', 'user:bob'],
+  ['decode'],
+  ['decode', '--limit', '1'],
+  ['summary'],
+  ['count', '--by', 'hsm'],
+  ['search', '--failed'],
+  ['tail', '--until', '2h'],
+  ['tail', '--until', '2h', '--tail', '500'],
+  ['audit', '--no-cloudtrail'],
+];
+
+describe('the note on expired events', () => {
+  let endpoint: Endpoint;
+  let onRequest: ((operation: string | undefined) => void) | undefined;
+  const { run } = useGroupEndpoint(group, (started) => (endpoint = started), {
+    onRequest: ({ operation }) => onRequest?.(operation),
+  });
+  afterEach(() => (onRequest = undefined));
+
+  function seed(lives: HsmLives): void {
+    seedLives(endpoint, group, lives);
+    applyRetention(endpoint, group, 30);
+  }
+  const countSettingsRequests = (): number =>
+    endpoint.requests.filter(({ operation }) => operation === 'DescribeLogGroups').length;
+
+  for (const command of commands) {
+    const name = command.join(' ');
+
+    it(`is printed once by ${name} if --since reaches before the retention @slow`, async () => {
+      seed({ a: [60, 0] });
+      const { code, stdout, stderr } = await run([...command, '--since', '50d']);
+      assert.equal(stderr.split(expired).length - 1, 1, stderr);
+      assert.doesNotMatch(stdout, expired);
+      assert.equal(code, 0);
+      // Live Tail looks the log group up for its ARN.
+      if (command[0] !== 'tail') assert.equal(countSettingsRequests(), 1);
+    });
+
+    it(`is printed once by ${name} if all events have expired @slow`, async () => {
+      seed({ a: [100, 90] });
+      const isSearch = command[0] === 'tail' && !command.includes('--tail');
+      const { stderr } = await run([...command, ...(isSearch ? ['--since', '3h'] : [])]);
+      assert.equal(stderr.split(expired).length - 1, 1, stderr);
+    });
+
+    it(`is not printed by ${name} within the retention, though a replaced HSM’s events have expired @slow`, async () => {
+      seed({ a: [60, 0], b: [100, 90] });
+      const isWhole = !['tail', 'search'].includes(command[0]!);
+      for (const period of [['--since', '30d'], ['--since', '7d'], ...(isWhole ? [[]] : [])]) {
+        const { stderr } = await run([...command, ...period]);
+        assert.doesNotMatch(stderr, /expired/, period.join(' '));
+      }
+    });
+  }
+
+  it('costs no request for the retention while earlier events exist', async () => {
+    seed({ a: [60, 0] });
+    for (const command of [['fetch'], ['search', '--failed'], ['decode']])
+      await run([...command, '--since', '7d']);
+    assert.equal(countSettingsRequests(), 0);
+  });
+
+  it('explains a stream that was chosen by its name, and keeps the exit code', async () => {
+    seed({ a: [60, 0], b: [100, 90] });
+    const { code, stdout, stderr } = await run(['fetch', '--stream', 'hsm-bbbbbbbbbbb']);
+    assert.deepEqual([code, stdout], [0, '']);
+    assert.match(stderr, expired);
+  });
+
+  it('replaces the advice of search to go further back, unless that would help', async () => {
+    seed({ a: [60, 0] });
+    const advises = async (since: string): Promise<boolean> =>
+      (await run(['search', '--failed', '--since', since])).stderr.includes('further back');
+    assert.deepEqual(
+      [await advises('7d'), await advises('30d'), await advises('50d')],
+      [true, false, false],
+    );
+  });
+
+  it('says that a log group has no streams', async () => {
+    endpoint.store.createGroup(group).retentionInDays = 30;
+    for (const command of [['fetch'], ['decode'], ['search', '--failed']]) {
+      const { stderr } = await run(command);
+      assert.match(stderr, /The log group has no log streams\./);
+      assert.doesNotMatch(stderr, /expired|further back/);
+    }
+  });
+
+  it('names no days if the retention was raised after the events had expired', async () => {
+    seedLives(endpoint, group, { a: [20, 10] });
+    // The list has the last event, and CloudWatch then returns none.
+    onRequest = (operation) => {
+      if (operation !== 'GetLogEvents') return;
+      applyRetention(endpoint, group, 1);
+      applyRetention(endpoint, group, 400);
+    };
+    const { stderr } = await run(['fetch']);
+    assert.match(stderr, /The last event was at [\d :-]+ UTC, and has expired\.\n$/);
+  });
+
+  it('is left out if the retention cannot be read', async () => {
+    seed({ a: [100, 90] });
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+    const { code, stderr } = await run(['fetch']);
+    assert.deepEqual([code, stderr], [0, 'cloudhsm-logs: There are no events.\n']);
+  });
+
+  it('is left out for a period that the cache has, even if no event of it matches @slow', async () => {
+    const folder = await temporaryFolder('cloudhsm-expired');
+    try {
+      seedLives(endpoint, group, { a: [60, 0] });
+      const cached = ['decode', '--cache', folder.path];
+      assert.equal((await run(cached)).code, 0);
+      applyRetention(endpoint, group, 30);
+      const search = ['--since', '50d', '--until', '40d', '--where', 'is:failed'];
+      assert.doesNotMatch((await run([...cached, ...search])).stderr, /expired/);
+      assert.match((await run(['decode', ...search])).stderr, expired);
+    } finally {
+      await folder.remove();
+    }
+  });
+});
