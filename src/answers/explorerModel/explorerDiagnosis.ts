@@ -59,7 +59,9 @@ function* diagnose(
   facts: ExplorerFacts,
   values: () => readonly KnownValue[],
 ): Steps<Diagnosis> {
-  const { events, clients, names } = facts;
+  const { events, clients, names, state } = facts;
+  // The empty table names the cause, and no term is to blame.
+  if (found === 0 && state.findExpiry?.(search)?.isWhole === true) return { sentences: [] };
   function* count(asked: Search): Steps<Matches> {
     const resolved = withLabels(resolveIncidentTerms(asked, facts), names);
     const matches = yield* countMatches(resolved, facts);

@@ -32,6 +32,13 @@ export interface LoadProgress {
   readonly unread?: readonly UsecsRange[];
 }
 
+/** The events of a search's streams and time that have expired in CloudWatch. */
+export interface SearchExpiry {
+  readonly sentence: string;
+  /** Whether that time has no other events. */
+  readonly isWhole: boolean;
+}
+
 /** State that the tab supplies. */
 export interface ExplorerState extends LoadProgress {
   readonly live: Overview['live'];
@@ -44,6 +51,8 @@ export interface ExplorerState extends LoadProgress {
   readonly currentHsms?: readonly string[] | undefined;
   /** The same for the rules, but only if CloudHSM has the cluster. */
   readonly hsmList?: HsmList | undefined;
+  /** Only for a cluster. Undefined if no event of the search is known to have expired. */
+  readonly findExpiry?: ((search: Search) => SearchExpiry | undefined) | undefined;
   /** Whether the rows were read so long ago that they say nothing about the present. */
   readonly isOld?: boolean;
   /** Extra columns after the built-in ones. */

@@ -154,6 +154,7 @@ export class ClusterLoader implements LogLoader {
       case 'reload':
         this.refresh = 'due';
         this.lateEvents = 'everywhere';
+        this.streams.forgetRetention();
         break;
       case 'readMore':
         this.raiseAllowance(search);
@@ -215,6 +216,7 @@ export class ClusterLoader implements LogLoader {
       await this.readParts(search, context, onRead);
       await this.searches.run(search, onFound, signal);
       if (isRefreshing) await streams.compareCache(context);
+      await streams.readRetention(signal);
       this.endRefresh();
     } catch (error) {
       if (error instanceof StreamFull) {
@@ -396,17 +398,20 @@ export class ClusterLoader implements LogLoader {
       this.host.source().settings === undefined
         ? undefined
         : (this.tailStatus?.readAtMs ?? this.readAt?.serviceMs);
+    const emptyStreams = this.streams.empty;
     const logs = indexed.logs.map((log) => ({
       ...withListings(log, this.host.listings ?? []),
       readAtMs,
       cachedUntilMs,
+      emptyStreams,
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;
     const unread = this.unread().map(toUsecsRange);
     const streams = this.streams.all.map(({ stream }) => stream.name);
     const tail = this.tailStatus?.state;
-    return { ...indexed, logs, streams, progressText, doneSearch, unread, tail };
+    const findExpiry = (search: Search) => this.streams.findExpiry(search);
+    return { ...indexed, logs, streams, progressText, doneSearch, unread, tail, findExpiry };
   }
 
   private get progressMessage(): string {

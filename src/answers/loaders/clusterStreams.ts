@@ -16,9 +16,24 @@ import {
   mergeRanges,
   intersectRanges,
   subtractRanges,
+  toMsRange,
 } from '../../sources/model/timeRange';
 import type { MsRange } from '../../log/time/units';
-import { type StreamsRange, type StreamProgress, findUnreadRanges } from './readingPlan';
+import type { Search } from '../../log/search/search';
+import { readRetentionDays } from '../../sources/noLogs/absence';
+import {
+  describeExpiry,
+  isWorthExplaining,
+  mayHaveExpired,
+  type StreamsRead,
+} from '../../sources/noLogs/expiry';
+import type { SearchExpiry } from '../explorerModel/explorerFacts';
+import {
+  type StreamsRange,
+  type StreamProgress,
+  findUnreadRanges,
+  selectStreams,
+} from './readingPlan';
 import { StreamIndexes } from './streamIndexes';
 
 export interface ClusterAccess {
@@ -43,6 +58,9 @@ export class ClusterStreams {
   hasExpired = false;
   /** Whether the events are from the cache, because the first fetch failed. */
   isFromCache = false;
+  /** Infinity if events never expire. Undefined unless it was needed, and AWS has answered. */
+  private retentionDays: number | undefined;
+  private isRetentionAsked = false;
   private listed: Map<string, StreamProgress> | undefined;
 
   constructor(private readonly access: ClusterAccess) {}
@@ -67,6 +85,13 @@ export class ClusterStreams {
   unreadOf(name: string): readonly MsRange[] {
     const one = this.listed?.get(name);
     return this.unread(allTime, one && [one]);
+  }
+
+  /** The streams that were read whole, and had nothing. */
+  get empty(): readonly LogStream[] {
+    return this.all
+      .filter(({ stream }) => this.logs.firstMs(stream.name) === Infinity)
+      .flatMap((one) => (this.unread(allTime, [one]).length === 0 ? one.stream : []));
   }
 
   /** Whether the newest events of every stream are up to date. */
@@ -187,6 +212,44 @@ export class ClusterStreams {
     const range = { from: oldest.timeMs, to: oldest.timeMs + 1 };
     const ask = () => readFirstPage(source(), { cluster, name: oldest.name }, signal, { range });
     this.hasExpired = (await new Retries(clock, Math.random).run(ask, signal)).length === 0;
+  }
+
+  /** Asks for the retention, once, if a stream has a time without events that it may explain. */
+  async readRetention(signal: AbortSignal): Promise<void> {
+    const isNeeded = (one: StreamProgress): boolean =>
+      one.read.some((range) => mayHaveExpired(this.describeReading([one], range)));
+    if (this.isRetentionAsked || !this.all.some(isNeeded)) return;
+    const { source, cluster } = this.access;
+    this.retentionDays = await readRetentionDays(source(), cluster, signal);
+    this.isRetentionAsked = !signal.aborted;
+  }
+
+  /** Makes the next `readRetention` ask again. */
+  forgetRetention(): void {
+    this.isRetentionAsked = false;
+  }
+
+  /** Says which events of a search's streams and time have expired; undefined if none has, or not all was read. */
+  findExpiry(search: Search): SearchExpiry | undefined {
+    const chosen = selectStreams(search, this.all);
+    const range = toMsRange(search.time);
+    if (this.retentionDays === undefined || this.unread(range, chosen).length > 0) return undefined;
+    const read = this.describeReading(chosen, range);
+    const expiry = isWorthExplaining(read) ? describeExpiry(read, this.retentionDays) : undefined;
+    return expiry && { sentence: expiry.sentence, isWhole: read.firstMs >= range.to };
+  }
+
+  private describeReading(chosen: readonly StreamProgress[], range: MsRange): StreamsRead {
+    const streams = chosen.map(({ stream }) => stream);
+    const firstMs = streams.reduce(
+      (least, { name }) => Math.min(least, this.logs.firstMs(name)),
+      Infinity,
+    );
+    // A stream can have events in a time that was not read.
+    const isUnsure = firstMs === Infinity && this.unread(allTime, chosen).length > 0;
+    const { clock, source } = this.access;
+    const nowMs = clock.nowMs() + (source().clockAhead ?? 0);
+    return { streams, range, firstMs: isUnsure ? range.to : firstMs, nowMs };
   }
 
   /** Adds the events of a part, and records which times they cover. */

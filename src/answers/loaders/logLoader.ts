@@ -7,6 +7,7 @@ import { beginsClientLog } from '../../log/client/indexing/clientIndex';
 import type { TailState } from '../../sources/tail/tail';
 import type { ClientInput } from '../explorerModel/client/exploredClients';
 import type { ReadAction } from '../explorerModel/explorerAction';
+import type { ExplorerState } from '../explorerModel/explorerFacts';
 import type { PageNote } from '../explorerModel/viewModel';
 
 /** A log and its origin: a stream name, or the URI of a file or document. */
@@ -34,6 +35,8 @@ export interface LoadedLogs extends ClientInput {
   readonly unread?: readonly UsecsRange[];
   /** The names of a cluster's streams, including those of which nothing was read. */
   readonly streams?: readonly string[];
+  /** Only for a cluster. */
+  readonly findExpiry?: ExplorerState['findExpiry'];
   /** The search whose own streams are fully read, while other streams are still loading. */
   readonly doneSearch?: string | undefined;
   /** The state of the tail, while one runs. */

@@ -91,6 +91,11 @@ export class StreamIndexes {
     })).sort((one, other) => one.timeMs - other.timeMs)[0];
   }
 
+  /** The time of a stream's oldest event, Unix ms; Infinity if it has none. */
+  firstMs(name: string): number {
+    return this.streams.get(name)?.times[0] ?? Infinity;
+  }
+
   remove(name: string): void {
     this.streams.delete(name);
     this.edition++;

@@ -236,6 +236,7 @@ export async function fetchOlderEvents(
     const affected = [...grown].flatMap((uri) => [uri, ...decoded.ownViewsOf(uri)]);
     await preserveScroll(affected, describeGrowth({ decoded, streams }, targets));
   }
+  for (const uri of targets) streams.checkStart(uri);
   const total = targets.reduce((sum, uri) => sum + (streams.get(uri)?.eventCount ?? 0), 0);
   const isRange = targets.every((uri) => parseStreamUri(uri)?.range !== undefined);
   const sentence =

@@ -127,6 +127,7 @@ export class ExplorerTab implements vscode.Disposable {
       isOld: this.clock.isOld,
       currentHsms: this.currentHsms,
       hsmList: this.hsmList,
+      findExpiry: live.logs.findExpiry,
       columns: addedColumns(host.columns.value),
     });
     this.loading = loading;

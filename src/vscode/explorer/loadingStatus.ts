@@ -1,9 +1,13 @@
 import * as l10n from '@vscode/l10n';
+import type * as vscode from 'vscode';
 import { plainNote, warningNote } from '../../answers/explorerModel/pageNotes';
 import { explorerScheme } from '../addresses/schemes';
 import type { PageAction, PageNote, Overview } from '../../answers/explorerModel/viewModel';
+import type { LoadedLogs } from '../../answers/loaders/logLoader';
 import type { Listing } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
+import { describeNoStreams } from '../../sources/noLogs/absence';
+import { parseStreamScope } from '../addresses/explorerAddress';
 import { shortNameTag } from '../ui/clusterTitle';
 import type { ExplorerDocument } from './explorerSource';
 
@@ -33,8 +37,15 @@ export function addLoadingStatus(
   const add: PageAction = { kind: 'addLogs', label: l10n.t('Add the audit log…') };
   if (hasClients && !hasEvents && !isReading && !loader.canFetch)
     coverage.notes.push(plainNote(l10n.t('Not linked to a cluster'), add));
+  const absent = isReading || failure ? undefined : describeAbsentStreams(uri, loaded);
+  const empty =
+    overview.empty && absent ? { ...overview.empty, content: [{ text: absent }] } : overview.empty;
   if (isReading || hasEvents || hasClients) {
-    return { ...overview, coverage: { ...coverage, notes: coverage.notes.concat(failure ?? []) } };
+    return {
+      ...overview,
+      empty,
+      coverage: { ...coverage, notes: coverage.notes.concat(failure ?? []) },
+    };
   }
   if (failure !== undefined)
     return { ...overview, coverage, empty: { content: failure.content, actions: [remedy] } };
@@ -45,7 +56,24 @@ export function addLoadingStatus(
   const text = loader.canFetch ? undefined : loneListText(loaded.listings ?? []);
   if (text !== undefined)
     return { ...overview, coverage, empty: { content: [{ text }], actions: [add, ...actions] } };
-  return { ...overview, coverage, empty: overview.empty && { ...overview.empty, actions } };
+  return { ...overview, coverage, empty: empty && { ...empty, actions } };
+}
+
+/** Says that none of a tab's streams exists; undefined if one does. */
+function describeAbsentStreams(
+  uri: vscode.Uri,
+  { streams: listed, unread = [] }: LoadedLogs,
+): string | undefined {
+  // Files have no streams, and a cluster has none until they are listed.
+  if (listed === undefined || (listed.length === 0 && unread.length > 0)) return undefined;
+  const names = parseStreamScope(uri)?.streams;
+  if (names === undefined) return listed.length === 0 ? describeNoStreams() : undefined;
+  if (names.some((name) => listed.includes(name))) return undefined;
+  const sentence =
+    names.length === 1
+      ? 'The log stream {0} does not exist. It may have been deleted.'
+      : 'The log streams {0} do not exist. They may have been deleted.';
+  return l10n.t(sentence, printable(names.join(', '), 520));
 }
 
 /** The message for key lists or user lists that were opened without an audit log; undefined if there are none. */

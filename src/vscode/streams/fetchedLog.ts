@@ -5,6 +5,8 @@ import type { StreamAddress } from '../addresses/streamAddress';
 import * as l10n from '@vscode/l10n';
 import { asHumanError, HumanError } from '../../sources/humanError';
 import type { RangeRead } from '../../sources/fetch/rangeReader';
+import { allTime } from '../../sources/model/timeRange';
+import { explainAbsence } from '../../sources/noLogs/absence';
 import type { StreamStore } from './streamStore';
 
 /** How much of a stream is loaded first: as much as the previous window showed, or only its newest page. */
@@ -16,6 +18,12 @@ export abstract class FetchedLog {
   abstract readonly eventCount: number;
   /** Whether older events may exist. */
   abstract readonly hasOlder: boolean;
+  /** The time of the oldest fetched event, in Unix ms; Infinity if there is none. */
+  protected abstract readonly firstMs: number;
+  /** The last `checkExpiry`: the oldest event at that time, and the answer once it has arrived. */
+  private expiryCheck:
+    | { readonly firstMs: number; readonly sentence?: string | undefined }
+    | undefined;
   /** A sentence describing what could not be fetched. */
   missing: string | undefined;
   /** Why the last attempt to bring it up to date failed. */
@@ -58,6 +66,11 @@ export abstract class FetchedLog {
     return error && l10n.t('Not up to date. {0}', error.message);
   }
 
+  /** Says that the events before the fetched ones have expired, once `checkExpiry` has found that. */
+  get expiry(): string | undefined {
+    return this.expiryCheck?.firstMs === this.firstMs ? this.expiryCheck.sentence : undefined;
+  }
+
   /** Why its connection may no longer be asked about these events. */
   get connectionError(): HumanError | undefined {
     try {
@@ -74,6 +87,26 @@ export abstract class FetchedLog {
       if (!this.loaded) await this.loadFirst(signal, extent);
       this.loaded = true;
     });
+  }
+
+  /**
+   * Asks AWS, once, whether earlier events have expired. Does nothing while there may be more to fetch.
+   * @returns whether they have
+   */
+  async checkExpiry(): Promise<boolean> {
+    const { isRange, stream, firstMs } = this;
+    const isWhole = this.loaded && !this.hasFailed && (isRange || !this.hasOlder);
+    if (!isWhole || this.expiryCheck?.firstMs === firstMs) return false;
+    const source = this.source();
+    this.expiryCheck = { firstMs };
+    const signal = this.fetchSignal(undefined);
+    const range = this.address.range ?? allTime;
+    const read = { streams: [stream], range, firstMs, nowMs: this.nowMs(), isPartial: isRange };
+    const request = { ...read, source, cluster: stream.cluster, explainsStart: true, signal };
+    const { sentence } = (await explainAbsence(request)) ?? {};
+    // A tab that was closed meanwhile asks again when it is opened.
+    this.expiryCheck = signal.aborted ? undefined : { firstMs, sentence };
+    return this.expiry !== undefined;
   }
 
   /** Ends the fetches that are running or waiting. Later ones are not affected. */

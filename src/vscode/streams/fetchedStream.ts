@@ -43,6 +43,10 @@ export class FetchedStream extends FetchedLog {
     return this.fetched.eventCount;
   }
 
+  protected get firstMs(): number {
+    return this.fetched.firstMs;
+  }
+
   get hasOlder(): boolean {
     return !isGapClosed(this.olderGap);
   }

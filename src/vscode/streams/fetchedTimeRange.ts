@@ -11,6 +11,7 @@ import { joinMessages } from '../../sources/model/storedEvents';
 export class FetchedTimeRange extends FetchedLog {
   text = '';
   eventCount = 0;
+  protected firstMs = Infinity;
 
   /** Includes events before the range, so that checks do not mistake its start for the stream's. */
   get hasOlder(): boolean {
@@ -68,6 +69,7 @@ export class FetchedTimeRange extends FetchedLog {
     [this.missing] = unreadMessages(unread);
     this.text = joinMessages(events);
     this.eventCount = events.length;
+    this.firstMs = events[0]?.timestamp ?? Infinity;
     this.touch();
     return read;
   }

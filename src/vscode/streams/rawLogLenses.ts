@@ -1,4 +1,6 @@
 import * as vscode from 'vscode';
+import { sampleConnectionName } from '../../sources/model/connection';
+import { parseStreamUri } from '../addresses/streamAddress';
 import { plainLabel } from '../ui/plainLabel';
 import { commandLink, type CommandId } from '../platform/commandIds';
 import { clusterFindingsLink } from './clusterFindingsLink';
@@ -14,6 +16,8 @@ export interface FetchedDocument {
   readonly missing: string | undefined;
   /** Says why the text may not be up to date. */
   readonly notice?: string | undefined;
+  /** Says that the events before those shown have expired. */
+  readonly expiry?: string | undefined;
 }
 
 /** Returns undefined for a document that was not fetched. */
@@ -63,6 +67,10 @@ export class RawLogLenses implements vscode.CodeLensProvider {
       stream.notice === undefined
         ? []
         : [link(`$(warning) ${plainLabel(stream.notice, 400)}`, 'cloudhsm.openNewerEvents')];
+    if (eventCount === 0 && missing === undefined) {
+      const why = checkLogsLink(uri);
+      return at(0, ...(notices.length > 0 ? notices : [emptyLogLabel(stream), ...why, newer]));
+    }
     // The links need two rows in a window of 1,280 pixels. A notice fills one, and a click on it fetches newer events.
     const upperRow = notices.length > 0 ? notices : [...older, newer];
     const lowerRow = notices.length > 0 ? [...older, ...views] : views;
@@ -86,8 +94,23 @@ function findLineAfterEvents(document: vscode.TextDocument): number {
   return last > 0 && document.lineAt(last - 1).text === '' ? last - 1 : last;
 }
 
+function emptyLogLabel({ isRange, expiry }: FetchedDocument): vscode.Command {
+  const none = isRange
+    ? vscode.l10n.t('The stream has no events in this time range.')
+    : vscode.l10n.t('The stream has no events.');
+  return { title: expiry ?? none, command: '' };
+}
+
+function checkLogsLink(stream: vscode.Uri): readonly vscode.Command[] {
+  const { connection = sampleConnectionName, logGroup = '' } = parseStreamUri(stream) ?? {};
+  if (connection === sampleConnectionName) return [];
+  const title = `$(checklist) ${vscode.l10n.t('Why Are There No Logs?')}`;
+  return [commandLink(title, 'cloudhsm.checkLogs', { connection, logGroup })];
+}
+
 /** The label of a log that has no older events to fetch. */
-function wholeLogLabel({ isRange, hasOlder }: FetchedDocument): readonly vscode.Command[] {
+function wholeLogLabel({ isRange, hasOlder, expiry }: FetchedDocument): readonly vscode.Command[] {
+  if (expiry !== undefined) return [{ title: expiry, command: '' }];
   if (isRange) return [{ title: vscode.l10n.t('All events of the range are here.'), command: '' }];
   return hasOlder ? [] : [{ title: vscode.l10n.t('The stream begins here.'), command: '' }];
 }

@@ -149,16 +149,20 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     });
   }
 
-  /** Finds out in the background whether a tab has its whole stream. If that fails, it still offers older events. */
-  private checkStart(uri: vscode.Uri): void {
+  /**
+   * Finds out in the background whether a tab has its whole stream, and whether earlier events have expired. If that
+   * fails, it still offers older events.
+   */
+  checkStart(uri: vscode.Uri): void {
     const stream = this.streams.get(uri.toString());
-    if (!(stream instanceof FetchedStream) || !this.owners.isShown(uri)) return;
-    stream.checkStart().then(
-      (isWhole) => isWhole && this.notifyChanged(uri),
-      (error: unknown) => {
-        if (!isCancellation(error) && !(error instanceof HumanError)) this.logError(error);
-      },
-    );
+    if (stream === undefined || !this.owners.isShown(uri)) return;
+    const check = async (): Promise<void> => {
+      if (stream instanceof FetchedStream && (await stream.checkStart())) this.notifyChanged(uri);
+      if (this.owners.isShown(uri) && (await stream.checkExpiry())) this.notifyChanged(uri);
+    };
+    check().catch((error: unknown) => {
+      if (!isCancellation(error) && !(error instanceof HumanError)) this.logError(error);
+    });
   }
 
   private stopStartCheck(key: string): void {

@@ -16,6 +16,8 @@ export class StreamText {
   private recentFrom: number | undefined;
   private joined: string | undefined;
   eventCount = 0;
+  /** The time of the oldest event, in Unix ms; Infinity if there is none. */
+  firstMs = Infinity;
 
   get text(): string {
     this.joined ??= this.texts.join('') + joinMessages(this.recent);
@@ -37,6 +39,7 @@ export class StreamText {
     const sorted = sortStoredEvents(events);
     this.joined = undefined;
     this.eventCount += events.length;
+    this.firstMs = Math.min(this.firstMs, first.timestamp);
     if (this.recentFrom !== undefined) {
       this.texts.unshift(joinMessages(sorted));
       return;
@@ -58,6 +61,7 @@ export class StreamText {
       if (fresh.length === 0) return 0;
       this.joined = undefined;
       this.eventCount += fresh.length;
+      this.firstMs = Math.min(this.firstMs, fresh[0]?.timestamp ?? Infinity);
       this.recent = sortStoredEvents([...this.recent, ...fresh]);
       this.settle();
       return fresh.length;

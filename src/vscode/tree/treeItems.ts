@@ -1,6 +1,8 @@
 import * as vscode from 'vscode';
 import { printable } from '../../log/text/printable';
 import { type AwsConnection, connectionLabel, regionalName } from '../../sources/model/connection';
+import { allTime } from '../../sources/model/timeRange';
+import { describeExpiry } from '../../sources/noLogs/expiry';
 import { healthItem, statusItem } from './healthItems';
 import { clusterItem, hsmItem, hsmTooltipLines, noLogsItem } from './clusterItem';
 import { actionItem, messageItem } from './messageItems';
@@ -161,7 +163,8 @@ function streamItem(
       : vscode.l10n.t('{0} or later', time.long(lastEventTime));
   const kind = vscode.l10n.t(streamKinds[stream.kind].name);
   // Fits beside an HSM id in a sidebar of default width.
-  const short = lastEventTime === undefined ? none : time.short(lastEventTime);
+  const short =
+    lastEventTime === undefined ? none : vscode.l10n.t('{0} UTC', time.short(lastEventTime));
   const hsm = parent.connection.facts
     .of(parent.cluster)
     ?.hsms.find(({ id }) => id === stream.name && stream.kind === 'hsm');
@@ -174,7 +177,7 @@ function streamItem(
     vscode.l10n.t('Last event: {0}', last),
     vscode.l10n.t('This time can lag. Open the stream to see its newest events.'),
     ...(hsm === undefined ? [] : hsmTooltipLines(hsm)),
-    ...(isEnded ? [vscode.l10n.t('Ended: this HSM no longer exists. Its events stay.')] : []),
+    ...(isEnded ? [describeEnded(node, time.nowMs())] : []),
   ].join('\n');
   item.accessibilityInformation = {
     label: [
@@ -184,6 +187,18 @@ function streamItem(
     ].join(', '),
   };
   return item;
+}
+
+/** The tree reads no events, so only the retention can show that some have expired. */
+function describeEnded({ stream, parent }: StreamNode, nowMs: number): string {
+  const { retentionDays = Infinity } = parent.cluster;
+  const read = { streams: [stream], range: allTime, firstMs: nowMs, nowMs };
+  const events =
+    retentionDays === Infinity
+      ? vscode.l10n.t('Its events stay.')
+      : (describeExpiry(read, retentionDays)?.sentence ??
+        vscode.l10n.t('Its events stay until they expire.'));
+  return vscode.l10n.t('Ended: this HSM no longer exists. {0}', events);
 }
 
 const streamKinds = {

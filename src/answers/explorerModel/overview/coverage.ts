@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import type { Verdict } from '../../../cluster/findings/verdict';
+import type { Search } from '../../../log/search/search';
 import { printable, capitalised } from '../../../log/text/printable';
 import type { UsecsRange } from '../../../log/time/units';
 import { clientClockNotes } from '../client/clientFindings';
@@ -9,7 +10,7 @@ import type { TimeFormatter } from '../timeFormatter';
 import { spanSeveralClusters } from '../exploredLog';
 import { fetchGapsAction, type MissingEvents, filterGaps } from '../missingEvents';
 import type { Coverage, PageNote } from '../viewModel';
-import { type ExplorerFacts, unreadTimesOfSearch } from '../explorerFacts';
+import { type ExplorerFacts, type SearchExpiry, unreadTimesOfSearch } from '../explorerFacts';
 import type { SearchSelection } from '../selection';
 import { leaveScopeAction } from '../streamScope';
 import { isHsmName } from '../../../log/syntax/hsmId';
@@ -47,12 +48,7 @@ export function describeCoverage(
     if (record === undefined) addBrief(l10n.t('Looking for missing events…'));
     else if (!record.isMixed)
       notes.push({
-        ...missingNote(
-          filterGaps(missing, search),
-          unreadTimesOfSearch(facts, search),
-          hsms,
-          facts,
-        ),
+        ...missingNote(filterGaps(missing, search), search, hsms, facts),
         isBrief: true,
       });
     const isJudging = record !== undefined && verdict === undefined && !spanSeveralClusters(logs);
@@ -190,10 +186,11 @@ const maxFetched = 200;
 
 function missingNote(
   missing: readonly MissingEvents[],
-  unread: readonly UsecsRange[],
+  search: Search,
   searched: SearchSelection['hsms'],
-  { events, logs, record, verdict, state: { canFetch }, format }: ExplorerFacts,
+  facts: ExplorerFacts,
 ): PageNote {
+  const { events, logs, record, verdict, state, format } = facts;
   const count = missing.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
@@ -205,6 +202,9 @@ function missingNote(
     // Certificate storage events have no sequence numbers.
     if (events.kinds.all.every(({ facts }) => facts.isCertificate))
       return plainNote(l10n.t('Missing events cannot be counted'));
+    const expiry = state.findExpiry?.(search);
+    if (expiry !== undefined) return expiryNote(expiry);
+    const unread = unreadTimesOfSearch(facts, search);
     const isWhole = unread.length === 0 && logs.every((log) => log.missing === undefined);
     const text = isWhole ? l10n.t('None missing') : l10n.t('None missing in what was read');
     return plainNote(text);
@@ -212,7 +212,14 @@ function missingNote(
   const action = { kind: 'showGap' } as const;
   const content = [{ text: l10n.t('{0} missing', format.count(count)), action }];
   const note = { content, isWarning: true, title: l10n.t('Go to the gap') };
-  return canFetch ? { ...note, action: fetchGapsAction(...missing.slice(-maxFetched)) } : note;
+  return state.canFetch
+    ? { ...note, action: fetchGapsAction(...missing.slice(-maxFetched)) }
+    : note;
+}
+
+function expiryNote({ sentence, isWhole }: SearchExpiry): PageNote {
+  const text = isWhole ? l10n.t('Events have expired') : l10n.t('Older events have expired');
+  return { ...plainNote(text), title: sentence };
 }
 
 function excerptNote(): PageNote {

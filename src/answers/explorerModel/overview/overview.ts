@@ -67,7 +67,7 @@ export function buildLoadStatus(
   const isEmpty = coverage.shown === 0 && !state.isReading;
   return {
     coverage,
-    empty: isEmpty ? buildEmptyState(facts, selection.typed) : undefined,
+    empty: isEmpty ? buildEmptyState(facts, selection) : undefined,
     live: state.live,
     isGrowing: state.isGrowing === true,
     columns: (state.columns ?? []).map((column) => ({
