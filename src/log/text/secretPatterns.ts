@@ -1,4 +1,7 @@
 /** The patterns that find a secret within one line, and the words they are built from. */
+import { bareSessionToken, privateKey, sessionToken } from './encodedSecrets';
+import { failureWords } from './failureWords';
+import { name, wholeName } from './secretName';
 
 /** What continues a command on the next line in sh, PowerShell and cmd. */
 export const continuation = '[\\\\`^]';
@@ -52,12 +55,6 @@ export const quote = String.raw`\\{0,3}["']`;
 /** Between two strings of a list. */
 const next = String.raw`\\?["'],\s*\\?["']`;
 
-/**
- * The end of a name that says password, from that word on: `keystorePass`, `HSM_PWD`, `so-pin`,
- * `AWS_SECRET_ACCESS_KEY`. Codes, opcodes, exceptions and source files are no such names.
- */
-export const name = String.raw`(?:(?:passw(?:or)?d|pass[_-]?phrase|pswd|pwd|secret|credential|creds)[\w.-]{0,40}|(?:pass|pin|[_-]pw|_cred)(?:in|out|code|value|number|\d{1,3})?(?:[_.-][\w.-]{1,40})?)(?![\w-])(?<!\b(?:CKR|CN|RET)_\w{1,60}|\bSEC_ERROR_BAD_PASSWORD(?=: The )|Exception|Error|\.(?:java|go|py|rs|c|js))`;
-export const wholeName = String.raw`[\w.-]{0,64}?${name}`;
 /** An environment variable that holds a secret. The `_` rules out prose. */
 const variable = String.raw`\w{0,64}_(?:pass(?:w(?:or)?d|phrase)?|pwd?|pin|secret|credentials)\\?["']?`;
 /** The member that holds the value of a named entry, in YAML, JSON or XML. */
@@ -92,31 +89,36 @@ const firstWord = String.raw`(?!CKR_|\*{4})[^\s"'“‘\x60\\;]+`;
 /** A word that may continue it: no option, path, operator, other setting, code or known program. */
 const laterWord = String.raw` +(?![-/|&<>\\^\x60]|\.\/|[^\s;]*=|CKR_|Cfm\d|cloudhsm|(?:java|node|python3?|openssl|keytool|sudo)\b|pkcs11)`;
 
-/** A function or code of PKCS #11 or of the HSM, or an exception. Its case sets it apart from a password. */
-export const failureName = [
-  'C_(?:Init|Final|Get|Set|Open|Close|Log|Create|Copy|Destroy|Find|En|De|Digest|Sign|Verify|Generate|Wrap|Unwrap|Seed|Wait)[A-Za-z]{0,24}',
-  String.raw`Cfm\d[A-Z][A-Za-z]{2,32}`,
-  String.raw`CK[A-Z]_[A-Z][A-Z\d_]{1,48}`,
-  '(?:CN|RET|ERR|HSM_ERROR)_[A-Z_]{2,48}',
-  String.raw`(?:(?:javax?|com|org|sun|software)\.(?:[a-z]\w{0,32}\.){1,8})?(?:PKCS11|[A-Z])[A-Za-z]{0,48}(?:Exception|Error|Failure)`,
-  String.raw`0x(?:0{4}[\dA-Fa-f]{4,12}|[\dA-Fa-f]{1,3})`,
-].join('|');
-/** Such names and the punctuation between them, up to an escaped quote or line break: `C_Login()`, `failed(0xa0)`. */
-const failureWords = String.raw`[([]?(?:(?:${failureName}|(?:PKCS|pkcs)#?11|failed|error)(?![\w#])(?:[()[\]:,;.=/…]|\\{1,16}u003d){0,3}){1,4}(?:$|\\+(?:[nrt"]|u0022|u00$))`;
-
 /** In a list as Java prints it, which has no quotes. Prose may list options too, but has no open bracket. */
 const listedValue = String.raw`(?!--?[a-z-]+[,\]]|\\*["'])(?:(?=\S{1,256}[,\]])|(?<=\[[^\]]{0,512}))(?:.{1,256}?(?=, |\](?![^\s"\\,.:;)}\]])|"(?:,"|\}))|\S+(?<!:)(?!\S))`;
 /** `2223`, `127.0.0.1:8080:80/tcp` */
 const listedPort = String.raw`(?:[\d.]{7,15}:)?\d{1,5}(?::\d{1,5})?(?:\/(?:tcp|udp))?[,\]]`;
+/** `mkdir, -p, `, `[/bin/cp, -p, ` */
+const otherSmallP = String.raw`(?:mkdir|\[(?:[\w/.-]{0,64}\/)?(?:cp|ps|java)), -p, `;
+const toolWithCapitalP = String.raw`\b(?:(?:mvn|gradle)w?|grep|scp|rsync|docker, run)(?:\.cmd|\.bat)?`;
+const optionOrGoal = String.raw`(?:-[^\s\]]{1,64}|clean|install|package|verify|test|deploy)`;
+/** `mvn, clean, -P, ` */
+const otherCapitalP = String.raw`${toolWithCapitalP}, (?:${optionOrGoal}, ){0,8}-P, `;
 /** Where the option takes no password. A build tool or container may pass a later `-p` on to another program. */
-const otherListedOption = String.raw`(?:mkdir|\[(?:[\w/.-]{0,64}\/)?(?:cp|ps|java)), -p, |\b(?:(?:mvn|gradle)w?|grep|scp|rsync|docker, run)(?:\.cmd|\.bat)?, (?:(?:-[^\s\]]{1,64}|clean|install|package|verify|test|deploy), ){0,8}-P, `;
-/** A character of Base64, which a URL or JSON may have escaped. */
-export const base64 = String.raw`(?:[A-Za-z\d+/=]|%[23][BDFbdf]|\\\/|\\u00[23][BDbd])`;
-/** Rules out what only looks like Base64: a handle, a path, or a name such as `UserLoginFailure`. */
-export const noIdentifier = String.raw`(?!(?:0x[\dA-Fa-f]{1,64}|[a-z]{0,16}(?:[A-Z/][a-z]{2,16}\d{0,4}|PKCS\d\d?|AWS|HSM|PEM|No){2,8}[A-Z]{0,3})(?!${base64}))`;
-/** What a logger or syslog makes of the line breaks of PEM. */
-const pemBreak = String.raw`(?:[\s,|]|\\{1,8}[nr]|#01[25]|&#(?:1[03]|x[ADad]);|<br ?\/?>){0,64}`;
-const pemHeaders = String.raw`Proc-Type: 4,ENCRYPTED${pemBreak}DEK-Info: [\w-]{1,32},`;
+const otherListedOption = [otherSmallP, otherCapitalP].join('|');
+
+/** `with the password `, `PIN is: ` */
+const passwordPhrase = String.raw`\bwith (?:the )?${passwordWord}[ \t]+|(?:\b|_)${passwordWord}\s+is:[ \t]*`;
+/** What follows that phrase in place of a password. */
+const notPassword = [
+  // A code or a type of user: `rv=CKR_PIN_INCORRECT`, `CKU_USER`
+  String.raw`(?:[a-z]{0,64}[:,=([])?CK[RU]_[A-Z_]+\b`,
+  String.raw`failed!?(?![^\s"\\])`,
+  // A mask, and an escape
+  String.raw`\*{4}`,
+  String.raw`\\`,
+  // A dash, a bar or an arrow: `-> `
+  String.raw`[=|–—-]+(?:>|\\{1,16}u003e)?\s`,
+].join('|');
+/** Requires a digit or a symbol in the next word, or punctuation between its letters: `hunter2`, `user:secret`. */
+const hasSymbol = String.raw`(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))`;
+/** A word, up to the quote that closes its string or to a code that is attached to it. */
+const wordInProse = String.raw`(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`;
 
 /** Applied in this order. The first group of each is kept, and the rest of its match is masked. */
 export const secretPatterns = {
@@ -289,24 +291,15 @@ export const secretPatterns = {
   ),
   // with password …, password is: …, if the word has a digit or a symbol other than the punctuation around it
   afterWithPassword: new RegExp(
-    String.raw`(\bwith (?:the )?${passwordWord}[ \t]+|(?:\b|_)${passwordWord}\s+is:[ \t]*)(?!(?:[a-z]{0,64}[:,=([])?CK[RU]_[A-Z_]+\b|failed!?(?![^\s"\\])|\*{4}|\\|[=|–—-]+(?:>|\\{1,16}u003e)?\s)(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z][.,:;?([{][a-z]))(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`,
+    String.raw`(${passwordPhrase})(?!${notPassword})${hasSymbol}${wordInProse}`,
     'gi',
   ),
   // AWS_SESSION_TOKEN=…, "SessionToken": "…", X-Amz-Security-Token: …
-  sessionToken: new RegExp(
-    String.raw`((?:session[_-]?|security[_-])token(?:[\s"'\\:=,>(\]]|\bvalue\b){1,32})(?!\w{1,64}(?:\.java|Exception|TokenId)\b|\d{4}-\d\d-\d\d|(?<=\()[\w/.-]{1,200}\.[a-z]{1,5}:[\d*])(?=[a-z]{0,20}[\d+/%]|[a-z]{20})(?:${base64}|[_.-]){8,}`,
-    'gi',
-  ),
+  sessionToken,
   // Under any other name, by how the tokens of AWS STS begin
-  bareSessionToken: new RegExp(
-    String.raw`()\b[A-Z]\wo[A-Z](?:b3JpZ2lu|(?:ZXIv)?YXdz)${base64}+`,
-    'g',
-  ),
+  bareSessionToken,
   // -----BEGIN PRIVATE KEY----- … on one line
-  privateKey: new RegExp(
-    String.raw`(PRIVATE KEY-----(?<!END [A-Z ]{11,32}-----)${pemBreak})(?:${pemHeaders})?(?=${base64})${noIdentifier}(?:${pemBreak}${base64}{16,})+(?:${pemBreak}${base64}{1,15}(?=${pemBreak}(?:-----|["']|$)))?`,
-    'g',
-  ),
+  privateKey,
   // The rest of a masked password after a tab, unless it is a number, a setting or a word of prose
   afterTab: new RegExp(String.raw`(\*{4}\t)(?=[a-z])${noWord}[^\s=:"]+(?![^\s"])`, 'gi'),
 };

@@ -1,23 +1,22 @@
+import { base64, noIdentifier } from './encodedSecrets';
+import { errorAfterName, failureAfterName, failureName } from './failureWords';
+import { pinShape } from './pinShape';
 import { withoutColours } from './printable';
 import { addMasks, findMaskedRanges, mask, maskQuotedStrings } from './quotedSecrets';
+import { name, wholeName } from './secretName';
 import {
   afterPrefix,
-  base64,
   blockMark,
   clue,
   continuation,
-  failureName,
   harmlessValues,
   loginCall,
   loginOption,
-  name,
-  noIdentifier,
   quote,
   secretAfter,
   secretPatterns,
   tracedPin,
   valueMember,
-  wholeName,
 } from './secretPatterns';
 
 const secrets = Object.values(secretPatterns);
@@ -53,13 +52,6 @@ const maxQuoteDepth = 8;
 /** A string without escapes matters only to the patterns that need the start or end of a line. */
 const nameInText = new RegExp(String.raw`${name}[\s:=]`, 'i');
 
-/** A quoted error can begin like a setting: `credentials: login failed: …`, `SecretKey 0x1c not found`. */
-const errorAfterName =
-  /^[\w.-]+(?:(?<!pass(?:word|phrase|wd)?|ps?wd|pin)(?:: .*\b(?:fail(?:ed|ure)|error|cannot|unable|incorrect|invalid|not|denied|locked|timed out)\b| 0x[\da-f]{1,16} )|(?<=key) \d{1,20} |(?<=factory|provider|callback) | \d\d? [a-z])/i;
-/** `PIN C_Login failed`, `pin: … gave CKR_PIN_INCORRECT` */
-const failureAfterName = new RegExp(
-  String.raw`^[\w.-]+(?:: \S+ .*\bCKR_|(?:: (?:.*[ (])?| )(?:${failureName})(?:\(\))?[:,.)]?(?!\S))`,
-);
 const secretsInErrors = secrets.filter(
   (one) => one !== secretPatterns.configurationLine && one !== secretPatterns.settingWithoutEquals,
 );
@@ -93,12 +85,6 @@ function maskInContext(line: string, above: string, patterns = secrets): string 
 /** A PKCS #11 library, or the label of CloudHSM's token. */
 export const library =
   /(?:pkcs11|hsm)[\w-]{0,32}\.(?:so|dll|dylib)\b|pkcs ?#?11 (?:lib|module|token)|(?<![\w/.-]|::)(?:hsm1|cavium)(?![\w/.:-])/i;
-/**
- * `user:password`, with seven characters or more. Not a named field, an address, a path, a version,
- * an ARN, a PKCS #11 URI or a function in OpenSSL's error.
- */
-const pinShape =
-  /((?:(?<![^\s"'=(,[{])(?!(?=\w{1,32}:[a-z][\w.-]{0,63}:[^\s"',\]}]{7})(?<=\{\w{1,32}:[^{}]{0,256}))|(?<=[\s{](?!arn:)\w{1,32}:))(?!(?=(?:\w{1,64}:){1,2}[a-z]{1,32}(?: |:\S{1,256}\.c:))(?<=error:[\dA-F]{8}:[^:]{1,40}:?))[A-Za-z][\w.-]{0,63}(?<!label|lib|library|module|token|name|(?:\b|_|slot|key)id|type|hash|error|host|addr|pkcs11|sha256):)(?![/\\"'{[*]|\d{1,5}[/)+;]|v?\d+\.\d+\.|CK[A-Z]_|0x|(?:pkcs11:){1,2}(?:token|object|id|slot-id|model|serial)=(?!(?:(?!pin-value=)\S){0,200}?(?::\w|value%3D))|(?:true|false)\b)(?:[^\s"',\]}]|[,\]}](?=\w)){7,64}(?![^\s"',\]}])/gi;
 /** Harmless text with several colons: an ARN, module, URL, position, address, version, time or OpenSSL error. */
 const colonName =
   /^[au]rn:|^jdbc:|::|:\/|\.[a-z]\w*:\d|^[\w-]+:[\da-f]{1,4}:[\da-f:]+$|:\d+\.\d+\.|\d:\d\d:\d\d|^[^@]*:$|^(?:routines|module|library):/i;

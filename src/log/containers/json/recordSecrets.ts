@@ -1,5 +1,6 @@
 import { addMasks, findMaskedRanges, mask, maskQuotedStrings } from '../../text/quotedSecrets';
-import { clue, name } from '../../text/secretPatterns';
+import { name } from '../../text/secretName';
+import { clue } from '../../text/secretPatterns';
 import { library, maskSecrets, maskWithPins, nextMaskContext } from '../../text/secrets';
 import { parseJsonTree, type JsonNode } from './jsonTree';
 

@@ -1,0 +1,36 @@
+/** The patterns for secrets in Base64: session tokens and private keys. The first group of each is kept. */
+
+/** A character of Base64, which a URL or JSON may have escaped. */
+export const base64 = String.raw`(?:[A-Za-z\d+/=]|%[23][BDFbdf]|\\\/|\\u00[23][BDbd])`;
+/** Rules out what only looks like Base64: a handle, a path, or a name such as `UserLoginFailure`. */
+export const noIdentifier = String.raw`(?!(?:0x[\dA-Fa-f]{1,64}|[a-z]{0,16}(?:[A-Z/][a-z]{2,16}\d{0,4}|PKCS\d\d?|AWS|HSM|PEM|No){2,8}[A-Z]{0,3})(?!${base64}))`;
+/** What a logger or syslog makes of the line breaks of PEM. */
+const pemBreak = String.raw`(?:[\s,|]|\\{1,8}[nr]|#01[25]|&#(?:1[03]|x[ADad]);|<br ?\/?>){0,64}`;
+const pemHeaders = String.raw`Proc-Type: 4,ENCRYPTED${pemBreak}DEK-Info: [\w-]{1,32},`;
+
+export const privateKey = new RegExp(
+  String.raw`(PRIVATE KEY-----(?<!END [A-Z ]{11,32}-----)${pemBreak})(?:${pemHeaders})?(?=${base64})${noIdentifier}(?:${pemBreak}${base64}{16,})+(?:${pemBreak}${base64}{1,15}(?=${pemBreak}(?:-----|["']|$)))?`,
+  'g',
+);
+
+/** A token's name, and what stands between it and its value: `SessionToken": "`, `security-token, value=`. */
+const tokenName = String.raw`(?:session[_-]?|security[_-])token(?:[\s"'\\:=,>(\]]|\bvalue\b){1,32}`;
+/** What follows that name in place of a token. */
+const notToken = [
+  // A class, an exception or an error: `InvalidClientTokenId`
+  String.raw`\w{1,64}(?:\.java|Exception|TokenId)\b`,
+  // A date
+  String.raw`\d{4}-\d\d-\d\d`,
+  // The file of a stack frame: `getSessionToken(sts/client.js:42`
+  String.raw`(?<=\()[\w/.-]{1,200}\.[a-z]{1,5}:[\d*]`,
+].join('|');
+/** Rules out prose: a token soon has a digit or a symbol of Base64, or else has 20 letters in a row. */
+const looksRandom = String.raw`(?=[a-z]{0,20}[\d+/%]|[a-z]{20})`;
+export const sessionToken = new RegExp(
+  String.raw`(${tokenName})(?!${notToken})${looksRandom}(?:${base64}|[_.-]){8,}`,
+  'gi',
+);
+export const bareSessionToken = new RegExp(
+  String.raw`()\b[A-Z]\wo[A-Z](?:b3JpZ2lu|(?:ZXIv)?YXdz)${base64}+`,
+  'g',
+);
