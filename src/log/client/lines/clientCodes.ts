@@ -28,9 +28,25 @@ const opensslNumber = /\berror:[\dA-F]{5}([\dA-F]{3}):(?:PKCS#11 module:|pkcs11:
 const pythonName = /\bpkcs11\.exceptions\.([A-Z][A-Za-z]{1,40})(?::|\s*$)/g;
 const pkcs11Name = /\b(CKR_[A-Z\d_]+)(?:[\s:(]{1,4}(0x[\da-f]{1,16})\b)?/gi;
 
-/** An HSM code: a prefix that distinguishes it from PKCS #11, the number, and optional response text. */
-const response =
-  /(?:\bResponse Code:|\bResponse ?:(?= ?\d+:HSM )|\bInternal error code:|\bCfm\w{1,64}(?:\(\))? returned:?|\bNode id \d+ (?:and err state|status:)|\bCFM2Exception\b.{0,80}?\b[sS]tatus(?: of)?\b[^\w\n]{1,3}) ?(0x[\da-f]{1,16}|\d{1,10})\b(?:[ :]{1,4}(?:[A-Z]+ )+(?:Return|Error|ERROR): (.*)$)?/gi;
+/** The words before a number that make it a code of the HSM, and not of PKCS #11. */
+const responsePrefix = [
+  String.raw`\bResponse Code:`,
+  // An audit event's line: `Response : 163:HSM Error`
+  String.raw`\bResponse ?:(?= ?\d+:HSM )`,
+  String.raw`\bInternal error code:`,
+  // Client SDK 3: `Cfm3LoginHSM() returned`
+  String.raw`\bCfm\w{1,64}(?:\(\))? returned:?`,
+  String.raw`\bNode id \d+ (?:and err state|status:)`,
+  // Its JCE provider: `CFM2Exception: A call failed with status: `
+  String.raw`\bCFM2Exception\b.{0,80}?\b[sS]tatus(?: of)?\b[^\w\n]{1,3}`,
+].join('|');
+const responseNumber = String.raw`(0x[\da-f]{1,16}|\d{1,10})\b`;
+/** The text after the number: ` : HSM Error: Invalid key handle`. */
+const printedResponse = String.raw`[ :]{1,4}(?:[A-Z]+ )+(?:Return|Error|ERROR): (.*)$`;
+const response = new RegExp(
+  `(?:${responsePrefix}) ?${responseNumber}(?:${printedResponse})?`,
+  'gi',
+);
 const responseText = /\bHSM (?:Error|CLUSTER ERROR): (\D.{0,255})/;
 const responseName = /\b(?:RET|ERR)_[A-Z_]+\b/g;
 
@@ -82,8 +98,27 @@ function findResponse(printed: string | undefined): HsmResponse | undefined {
  * Wordings that prove an error. A code alone does not: an application may be “returning 0x10” bytes, and HTTP has a
  * “Response Code” too.
  */
-const failureWords =
-  /\bCKR_(?!OK\b)[A-Z]|\bC_\w+ failed, returning 0x|(?:pkcs11|PKCS11Exception): 0x(?!0+\b)|\bpkcs11\.exceptions\.[A-Z]\w+(?::|\s*$)|:PKCS#11 module:|:pkcs11:p11prov|from Server\. Response Code: [1-9]|Internal error code: 0x0*[1-9A-F]|(?<!\d:|maps to )HSM (?:Error|CLUSTER ERROR): |(?<!\d:HSM Error: )\bRET_(?!OK\b)[A-Z]+_[A-Z_]*(?:FAIL|INVALID)|\bfailed: RET_|\brv ?= ?0x0*[1-9a-fA-F][\da-fA-F]{0,2}\b/;
+const failureWords = new RegExp(
+  [
+    String.raw`\bCKR_(?!OK\b)[A-Z]`,
+    String.raw`\bC_\w+ failed, returning 0x`,
+    // Go and Java: `pkcs11: 0xA0`
+    String.raw`(?:pkcs11|PKCS11Exception): 0x(?!0+\b)`,
+    // Python: `pkcs11.exceptions.PinIncorrect`
+    String.raw`\bpkcs11\.exceptions\.[A-Z]\w+(?::|\s*$)`,
+    // OpenSSL's engine and provider
+    ':PKCS#11 module:',
+    ':pkcs11:p11prov',
+    String.raw`from Server\. Response Code: [1-9]`,
+    'Internal error code: 0x0*[1-9A-F]',
+    // The HSM's text and name for an error, but not in an audit event or in the answer of Error2String
+    String.raw`(?<!\d:|maps to )HSM (?:Error|CLUSTER ERROR): `,
+    String.raw`(?<!\d:HSM Error: )\bRET_(?!OK\b)[A-Z]+_[A-Z_]*(?:FAIL|INVALID)`,
+    String.raw`\bfailed: RET_`,
+    // A C program's result of up to three digits, other than zero: `rv = 0xa0`
+    String.raw`\brv ?= ?0x0*[1-9a-fA-F][\da-fA-F]{0,2}\b`,
+  ].join('|'),
+);
 
 /** Whether a line without a level reports an error of PKCS #11 or the HSM. */
 export function reportsError(line: string): boolean {

@@ -33,31 +33,64 @@ const deviceName = wholeWord(/(?:HSM|[Hh]sm)(?:s|1|(?:[A-Z][a-z]+)*)|(?:Sun)?PKC
 const codeName = /(?<![A-Za-z\d_+])CKR_[A-Z][A-Z\d_]*\b/g;
 /** A vendor's own code, unless it is part of a token. */
 const vendorCode = /(?<![\w+-])CKR_(?!OK\b)[A-Z]{3}[A-Z\d_]*(?![\w-])/;
-const pkcs11Function =
-  /C_(?:Initialize|Finalize|(?:Get|Set|Init|Generate)[A-Z]\w+|(?:Open|Close|CloseAll)Sessions?|Log(?:in|out)|(?:Create|Copy|Destroy|Find)Object\w*|(?:Encrypt|Decrypt|Digest|Sign|Verify)(?:Init|Update|Final)?|(?:Wrap|Unwrap|Derive)Key)/;
+const functionName = [
+  'Initialize',
+  'Finalize',
+  String.raw`(?:Get|Set|Init|Generate)[A-Z]\w+`,
+  '(?:Open|Close|CloseAll)Sessions?',
+  'Log(?:in|out)',
+  String.raw`(?:Create|Copy|Destroy|Find)Object\w*`,
+  '(?:Encrypt|Decrypt|Digest|Sign|Verify)(?:Init|Update|Final)?',
+  '(?:Wrap|Unwrap|Derive)Key',
+].join('|');
+const pkcs11Function = new RegExp(`C_(?:${functionName})`);
 /** A call of PKCS #11 that has failed. Programs print this even after a file name and a line, as compilers do. */
 const failedCall = new RegExp(
   String.raw`\b${pkcs11Function.source}(?:\(\))? (?:failed|returned)|\bpkcs11: 0x[\dA-F]+: CKR_`,
 );
-/** The HSM's codes, messages of SDK 3 and of OpenSSL's engine, and commands of the CloudHSM CLI. */
-const knownOutput =
-  /\bRET_(?:USER|MXN)_[A-Z]|\bNode id \d+ (?:and err state|status:) *0x|:(?:pkcs11 engine|libp11):|\bcloudhsm-cli(?:\.exe"?)? (?:cluster|crypto|interactive|key|login|quorum|user)\b/;
+const hsmCode = String.raw`\bRET_(?:USER|MXN)_[A-Z]`;
+const sdk3Result = String.raw`\bNode id \d+ (?:and err state|status:) *0x`;
+const opensslEngine = ':(?:pkcs11 engine|libp11):';
+const cliCommand = String.raw`\bcloudhsm-cli(?:\.exe"?)? (?:cluster|crypto|interactive|key|login|quorum|user)\b`;
+const knownOutput = new RegExp([hsmCode, sdk3Result, opensslEngine, cliCommand].join('|'));
 
-/** The client's files, and the packages and exceptions of its libraries, as errors and stack frames name them. */
-const libraryName =
-  /\/opt\/cloudhsm\/|\\CloudHSM\\|\blibcloudhsm_|\bcloudhsm_(?:jce|pkcs11)\b|\bcom[./](?:amazonaws[./]cloudhsm|cavium)[./]|\bsecurity\.pkcs11\.|(?:CloudH(?:sm|SM)|P(?:kcs|y?KCS)11|Cryptoki)\w{0,64}(?:Exception|Error)\b/;
+const clientFolder = String.raw`\/opt\/cloudhsm\/|\\CloudHSM\\`;
+const clientLibrary = String.raw`\blibcloudhsm_|\bcloudhsm_(?:jce|pkcs11)\b`;
+const javaPackage = String.raw`\bcom[./](?:amazonaws[./]cloudhsm|cavium)[./]|\bsecurity\.pkcs11\.`;
+/** `CloudHsmLoginException`, `PyKCS11Error` */
+const exceptionName = String.raw`(?:CloudH(?:sm|SM)|P(?:kcs|y?KCS)11|Cryptoki)\w{0,64}(?:Exception|Error)\b`;
+/** How errors and stack frames name the client and its libraries. */
+const libraryName = new RegExp([clientFolder, clientLibrary, javaPackage, exceptionName].join('|'));
 const libraryFrame = /[ ./\\](?:pkcs11(?:js|interop)?|pykcs11|cryptoki|crypto11)[./\\]/i;
 const productWord = wholeWord(/CloudH(?:SM|sm)(?:[A-Z][a-z]+)*|cloudhsm/);
+const keyUse = String.raw`log ?in|sign(?:ing|ature)?|(?:en|de)crypt\w*|(?:un)?wrap\w*`;
+const usedThing = 'keys?|keystore|sessions?|tokens?|slots?|pin|provider';
+const startUp = String.raw`initiali[sz]\w+|connect\w*`;
+/** These words count only right after the standard's name: `PKCS #11 error`. */
+const afterStandardName = '(?<=11 )(?:error|exception|failure|call|operation|module|library)';
 /** What fails when PKCS #11 is used, as opposed to built or installed. */
 const operation = wholeWord(
-  /log ?in|sign(?:ing|ature)?|(?:en|de)crypt\w*|(?:un)?wrap\w*|keys?|keystore|sessions?|tokens?|slots?|pin|provider|initiali[sz]\w+|connect\w*|(?<=11 )(?:error|exception|failure|call|operation|module|library)|load/i,
+  new RegExp([keyUse, usedThing, startUp, afterStandardName, 'load'].join('|'), 'i'),
 );
 
 /** A line of source code as a compiler quotes it. */
 const quotedSource = /^\s*\d+ +\| /;
+/** What a compiler prints after the name of a source file. */
+const sourcePosition = [
+  // GCC and Clang: `:12:5: error`
+  String.raw`:\d+(?::\d+)?: (?:fatal )?(?:error|warning|note)\b`,
+  // Go: `:12:5: undefined`
+  String.raw`:\d+:\d+: undefined`,
+  // Maven: `:[12,5]`
+  String.raw`:\[\d+,\d+\]`,
+  // Microsoft's compilers: `(12,5): error`
+  String.raw`\([\d,]+\) ?: (?:error|warning)`,
+].join('|');
+const sourceMessage = String.raw`\w\.[a-z]{1,4}(?:${sourcePosition})`;
+const rustError = String.raw`^error\[E\d+\]`;
+const linkerError = 'undefined reference to ';
 /** A message of a compiler, a linker or `configure`. */
-const compilerLine =
-  /\w\.[a-z]{1,4}(?::\d+(?::\d+)?: (?:fatal )?(?:error|warning|note)\b|:\d+:\d+: undefined|:\[\d+,\d+\]|\([\d,]+\) ?: (?:error|warning))|^error\[E\d+\]|^configure: |undefined reference to /;
+const compilerLine = new RegExp([sourceMessage, rustError, '^configure: ', linkerError].join('|'));
 
 /** The output of a build tool. Its errors name libraries and their files without having run them. */
 const buildOutput =

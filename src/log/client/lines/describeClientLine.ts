@@ -5,6 +5,7 @@ import { printable } from '../../text/printable';
 import { reportsError } from './clientCodes';
 import { memoizeByLine, type ClientCode, type ClientLine } from './clientLine';
 import { beginsError, namesHsm } from './errorForms';
+import { nextSteps } from './nextSteps';
 import type { ClientFact, ClientMessage } from '../reference/clientMessage';
 import { findParaphrasedMessage, findClientMessage } from '../reference/messages';
 import { adviceByCall, withCallAdvice } from '../reference/pkcs11Advice';
@@ -276,27 +277,6 @@ const components = [
   [/cloudhsm[._]jce|CloudHsmProvider/, 'the JCE provider', 'cloudhsm-jce.log'],
   [/kcs[ #]*11|\bCKR?_/i, 'the PKCS #11 library', 'cloudhsm-pkcs11.log'],
   [/^answer |cloudhsm[-_]cli/, 'the CloudHSM CLI', 'cloudhsm-cli.log'],
-] as const;
-
-/** Advice for an unknown failure, by the text that shows where it arose. The first match applies. */
-const nextSteps = [
-  [/^record /, 'Read the lines before it. For more, configure the SDK with --log-level debug.'],
-  [
-    /\busage:|(?:unrecogni[sz]ed|unknown|unexpected|invalid(?! arguments?\b(?!:? ['"‘-]))|illegal(?! argument)|missing|required) (?:option|argument|flag|(?:sub)?command)s?\b(?! (?:to|for|in) C_)|invalid value .{1,80} for '-|command not found/i,
-    'The command line seems to be wrong. Compare it with the tool’s --help.',
-  ],
-  [
-    /An error occurred \(|\b(?:Create|Delete|Describe|Initialize|Modify|Restore)(?:Hsm|Cluster|Backup)|cloudhsm_?v2|CloudHSM ?[vV]2|AWS::|\bStatus ?Code: \d|\bRequest ?ID: /,
-    'This is a request to AWS, in which the client SDK takes no part. Look it up in CloudTrail, whose errorMessage may say more.',
-  ],
-  [
-    /^(?!other )|cloudhsm\.jce\.jni\.|\bCFM2|\bC_[A-Z][a-z]/,
-    'Read the SDK’s own log at that time. {0}',
-  ],
-  [
-    /^/,
-    'This error does not show whether the client SDK ran. If it did, its log may say more. {0}',
-  ],
 ] as const;
 
 /** Says which program printed a line. */

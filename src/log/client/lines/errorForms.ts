@@ -53,15 +53,48 @@ export const nameClues = [
 const webWords =
   /jwt|[cx]srf|oauth|oidc|bearer|(?:api|auth|access|refresh|security|unexpected).token|expired|aws.?sdk/i;
 
-/** As Java, .NET, Node.js, Python, Go and Ruby print a frame, and a crashed JVM that of a library. CSV doubles quotes. */
-const frame =
-  /(?<!\S)(?:at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)|File ""?[^"]{1,256}""?, line \d|from \S{1,256}:\d+:in |\[\S{1,256}\.(?:so|dll)\+0x)|\S\.go:\d+ \+0x|^\s+(?:raise|throw) |--- End of inner exc|\.\.\. \d+ (?:more|common frames omitted)$/;
+/** The frames that begin at the start of a word. */
+const frameAtWord = [
+  // Java, .NET and Node.js: `at com.example.Signer.sign(`, `at /app/sign.js:9:5`
+  String.raw`at (?:new |async )?[^\s(]{1,256}(?:\.[^\s(]{1,128} ?\(|:\d+:\d+$)`,
+  // Python, whose quotes CSV doubles: `File "app.py", line 9`
+  String.raw`File ""?[^"]{1,256}""?, line \d`,
+  // Ruby: `from app.rb:9:in `
+  String.raw`from \S{1,256}:\d+:in `,
+  // A library in a crashed JVM: `[libcloudhsm_jce.so+0x`
+  String.raw`\[\S{1,256}\.(?:so|dll)\+0x`,
+].join('|');
+/** A line of a stack trace. */
+const frame = new RegExp(
+  [
+    String.raw`(?<!\S)(?:${frameAtWord})`,
+    // Go: `main.go:9 +0x`
+    String.raw`\S\.go:\d+ \+0x`,
+    // The source line that a trace quotes
+    String.raw`^\s+(?:raise|throw) `,
+    '--- End of inner exc',
+    String.raw`\.\.\. \d+ (?:more|common frames omitted)$`,
+  ].join('|'),
+);
 const exception =
   /(?:Exception|\wError)(?:: (?!(?:0x)?0+\s*$)|'?\s*$)|\.(?:exceptions|errors)\.\w+(?::|\s*$)|\w\.error: |`Err` value: /;
 /** An exception with its package name counts at any level, because servers log standard output as INFO. */
 const javaException = /[a-z]\.[A-Z]\w{0,128}(?:Exception|Error)(?::|\s*$)/;
-const level =
-  /\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b|(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t|^(?=crit: ))(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)|[ [](VRB|DBG|INF|WRN|ERR|FTL)\]|^([IWEF])\d{4} |"level": ?([1-6]0)\b/;
+/** A level in lower case counts only after `[`, `[ssl:`, `level=` or a tab, or as .NET's `crit: `. */
+const beforeLowerCaseLevel = String.raw`(?:\[(?:\w+:)?|\b(?:level|severity)"?[=:] ?"?|\t|^(?=crit: ))`;
+/** A level in a line of text. Each alternative captures it in a group. */
+const level = new RegExp(
+  [
+    String.raw`\b(TRACE|DEBUG?|INFO|NOTICE|WARN(?:ING)?|ERROR?|FATAL|SEVERE|CRIT(?:ICAL)?|PANIC)\b`,
+    `${beforeLowerCaseLevel}(trace|debug|info|notice|warn|error|fatal|crit|emerg|panic)`,
+    // Serilog: `[12:00:00 ERR]`
+    String.raw`[ [](VRB|DBG|INF|WRN|ERR|FTL)\]`,
+    // klog and glog: `E0302 `
+    String.raw`^([IWEF])\d{4} `,
+    // pino and Bunyan: `"level":50`
+    String.raw`"level": ?([1-6]0)\b`,
+  ].join('|'),
+);
 /** The levels that mean an error, including the numeric ones of pino and Bunyan. */
 const errorLevel = /^(?:E|F(?!INE)|SEV|CRI|D?PAN|ALERT|[56]0$)/i;
 /** Suffixes that make an error word harmless: a heading such as “error count”, or a value such as `=0`. */
@@ -79,9 +112,20 @@ const lastError = new RegExp(String.raw`\n(?:[a-z][\w.-]{0,32}: )?${errorWord}(?
 const weakTrouble =
   /\bnot (?:supported|available|present)|\bun(?:supported|available)|\btimed out|\bErr\b|^warning:/i;
 
+/** What a Unix shell prints before its $ or #. */
+const promptText = [
+  // `[ec2-user@host ~]`
+  String.raw`\[[^\]\s]{1,64}@[^\]]{1,128}\]`,
+  // `ubuntu@host:~/app`
+  String.raw`[\w.-]{1,64}@[\w.-]{1,64}:\S{0,128}`,
+  // `bash-5.2`
+  String.raw`(?:ba)?sh-[\d.]{1,8}`,
+].join('|');
+const unixPrompt = String.raw`^(?:\$|(?:${promptText}) ?[$#]) `;
+const windowsPrompt = String.raw`^(?:PS )?[A-Z]:\\[^>]{0,200}>`;
+const toolPrompt = String.raw`^\s*(?:aws-cloudhsm ?>|Command: )`;
 /** A line that is typed at the prompt of a shell or of one of AWS's tools. */
-const command =
-  /^(?:\$|(?:\[[^\]\s]{1,64}@[^\]]{1,128}\]|[\w.-]{1,64}@[\w.-]{1,64}:\S{0,128}|(?:ba)?sh-[\d.]{1,8}) ?[$#]) |^(?:PS )?[A-Z]:\\[^>]{0,200}>|^\s*(?:aws-cloudhsm ?>|Command: )/;
+const command = new RegExp([unixPrompt, windowsPrompt, toolPrompt].join('|'));
 const question = /[([]y(?:es)?\/no?[)\]]/i;
 /** Text in which error words mean nothing: a chosen name, an option in a tool's help, the answer of `Error2String`. */
 const freeText =

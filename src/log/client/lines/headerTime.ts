@@ -11,11 +11,21 @@ const zone = String.raw`(?: ?(?:(?:UTC|GMT)(?=[+-])|[[(](?=(?:${zoneName})[\])])
 const iso = String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${clock}${zone}`;
 const monthName = String.raw`(?<month>\p{L}{3,5})\.?`;
 
-/**
- * What may precede the time: a level, a bracket, a weekday, a table's border, or the container's or log stream's name.
- */
-const prefix =
-  /(?:(?:\[[^\]:]{1,120}\]|(?:level=\w+|TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE|[DIWEF],):?|(?:[\w.-]{1,64} +)?\||[A-Z][a-z]{2}(?= \d{4}-)|(?:\/\S{1,256} |\d{4}\/\d\d\/\d\d\/)\S{1,256}(?= \d))\s+){0,3}(?:\[|"|(?:time|ts|timestamp)="?)?/y;
+/** A word that may precede the time. */
+const leadingWord = [
+  // Anything in brackets but a time: `[main]`
+  String.raw`\[[^\]:]{1,120}\]`,
+  // A level: `level=info`, `ERROR:`, Ruby's `E,`
+  String.raw`(?:level=\w+|TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE|[DIWEF],):?`,
+  // A table's border, or a container's name in Docker Compose: `signer-1 |`
+  String.raw`(?:[\w.-]{1,64} +)?\|`,
+  // A weekday before a date: `Mon 2026-`
+  String.raw`[A-Z][a-z]{2}(?= \d{4}-)`,
+  // A log group and its stream, or Lambda's stream: `/ecs/app web/1 2026`, `2026/03/02/[$LATEST]0a 2026`
+  String.raw`(?:\/\S{1,256} |\d{4}\/\d\d\/\d\d\/)\S{1,256}(?= \d)`,
+].join('|');
+const timeOpening = String.raw`\[|"|(?:time|ts|timestamp)="?`;
+const prefix = new RegExp(String.raw`(?:(?:${leadingWord})\s+){0,3}(?:${timeOpening})?`, 'y');
 
 const forms = [
   // Docker, Kubernetes, `aws logs tail`, Spring, logback, Python, Go, nginx

@@ -5,6 +5,13 @@ const wrongFile =
 const checkFile =
   'Run “ls -l” on the path: the PKCS #11 library is /opt/cloudhsm/lib/libcloudhsm_pkcs11.so. If the file is there, compare “file” on it with “uname -m”, and install the package for this processor.';
 
+/** `the PKCS #11 module`, `/opt/lib/pkcs11.so` */
+const loadedLibrary = String.raw`(?:(?:the|PKCS ?#?11|native|shared|HSM) )*(?:module|library|\S{1,256}\.(?:so|dll)\b)`;
+const cannotLoad = `(?:unable to|failed to|cannot|could not|error) (?:load|open|add)(?:ing)? ${loadedLibrary}`;
+const loaderCall = String.raw`\bdlopen|LoadLibrary`;
+const runtimeError = String.raw`UnsatisfiedLinkError|DllNotFound|Error: Load \(`;
+const failedLoad = new RegExp([cannotLoad, loaderCall, runtimeError].join('|'), 'i');
+
 /** A library that did not load, and so wrote no log. */
 export const loadMessages: readonly ClientMessage[] = [
   {
@@ -50,8 +57,7 @@ export const loadMessages: readonly ClientMessage[] = [
   {
     name: 'PKCS #11 initialization error',
     also: ['is not a PKCS11 library'],
-    words:
-      /(?:unable to|failed to|cannot|could not|error) (?:load|open|add)(?:ing)? (?:(?:the|PKCS ?#?11|native|shared|HSM) )*(?:module|library|\S{1,256}\.(?:so|dll)\b)|\bdlopen|LoadLibrary|UnsatisfiedLinkError|DllNotFound|Error: Load \(/i,
+    words: failedLoad,
     meaning: 'The library did not load or did not start; the message does not say why.',
     usualCause: `${wrongFile} (3) A dependency is missing. (4) It loaded, but is not configured or reaches no HSM.`,
     whatToDo: `${checkFile} Then look for “not found” with ldd. Only if it loads does it write a log, in /opt/cloudhsm/run.`,
