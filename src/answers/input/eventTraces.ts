@@ -23,12 +23,18 @@ const eventLabels = anyOf(
   /usecs[^]{1,9}\d{13}/,
 );
 
-/**
- * Four table rows with events. Excludes our own tables: aligned columns, whole hours, or µs with a zone. The table for a
- * spreadsheet has those after its outcome and opcode.
- */
-const eventRows =
-  /^(?:(?![-*|]|.{0,400}(?: {2}|(?:success|failure|unknown)\W{1,5}CN_\w+\W{1,5}[\d-]{10}T[\d:.]{15}Z))(?=.{0,400}\bCN_[A-Z]).{0,400}?\d[ T]\d\d:(?!00:00)\d\d:\d\d(?!\.\d{6}[Z+-]).{0,400}\r?\n){4}/m;
+/** In our table for a spreadsheet, the exact time follows the outcome and the opcode. */
+const ownSpreadsheetCells = String.raw`(?:success|failure|unknown)\W{1,5}CN_\w+\W{1,5}[\d-]{10}T[\d:.]{15}Z`;
+/** Our own tables begin a row with a bullet or a border, align their columns, or have those cells. */
+const ownRow = String.raw`[-*|]|.{0,400}(?: {2}|${ownSpreadsheetCells})`;
+const hasOpcode = String.raw`(?=.{0,400}\bCN_[A-Z])`;
+/** A time after a date: `2026-03-02 08:15:00`. Not a whole hour, or µs with a zone, as our own tables have them. */
+const eventTime = String.raw`\d[ T]\d\d:(?!00:00)\d\d:\d\d(?!\.\d{6}[Z+-])`;
+/** Four table rows with events. */
+const eventRows = new RegExp(
+  String.raw`^(?:(?!${ownRow})${hasOpcode}.{0,400}?${eventTime}.{0,400}\r?\n){4}`,
+  'm',
+);
 
 /** A command type and a session handle in cells, or an entry of an HSM's log stream with any message. */
 const streamEntries =

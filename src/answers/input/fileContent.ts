@@ -35,9 +35,20 @@ export function mayHoldEvents(text: string): boolean {
   return hasEventTrace(text);
 }
 
-/** What a failed download leaves: almost nothing, the start of a response, a web page, or a short error. */
-const failedDownload =
-  /^\W*(?:(?:null|none|timestamp\W+message)\W*)?$|^\{\s*"events":|^\s*<(?:!doctype )?html|^(?![^]{4096})(?:Traceback|\s*(?:.*\n){0,2}.*(?:error|exception|denied|expired|forbidden|invalid|unauthori[sz]ed|unable to|time[d ]*out|not (?:found|recognized)|no such|could not|usage:|enter MFA))/i;
+const errorWord = String.raw`error|exception|denied|expired|forbidden|invalid|unauthori[sz]ed`;
+const errorPhrase =
+  'unable to|time[d ]*out|not (?:found|recognized)|no such|could not|usage:|enter MFA';
+/** An error in the first three lines, or a traceback, in a text of under 4,096 characters. */
+const shortError = String.raw`^(?![^]{4096})(?:Traceback|\s*(?:.*\n){0,2}.*(?:${errorWord}|${errorPhrase}))`;
+/** `[]`, `null`, `timestamp,message` */
+const almostNothing = String.raw`^\W*(?:(?:null|none|timestamp\W+message)\W*)?$`;
+const responseStart = String.raw`^\{\s*"events":`;
+const webPage = String.raw`^\s*<(?:!doctype )?html`;
+/** What a failed download leaves. */
+const failedDownload = new RegExp(
+  [almostNothing, responseStart, webPage, shortError].join('|'),
+  'i',
+);
 
 export async function classifyContent(
   file: string,

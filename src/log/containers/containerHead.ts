@@ -21,13 +21,16 @@ export class ContainerHead {
   }
 }
 
-/**
- * An event as a JSON string, as `jq` prints it. The key is included if `grep` took the line from a
- * response.
- */
-const quotedEvent =
-  /(?:"[^"\\\n]{1,64}"[ \t]{0,8}:[ \t]{0,8}(?="(?:Time[ \t]*:[ \t]*\d\d\/|\{)))?"(?:\\[nrt]|[ \t])*(?:Time(?:\\t|[ \t])*:[^"\\\n]{1,4096}["\\]|\{(?:\\[nrt]|[ \t])*\\"(?:object_handle|op_code)\\")/
-    .source;
+/** The key before an event, if `grep` took the line from a response: `"message": "Time: 03/`. */
+const keyOfEvent = String.raw`"[^"\\\n]{1,64}"[ \t]{0,8}:[ \t]{0,8}(?="(?:Time[ \t]*:[ \t]*\d\d\/|\{))`;
+const blanks = String.raw`(?:\\[nrt]|[ \t])*`;
+/** An audit event's first line, up to an escape or the closing quote: `Time: 03/02/26 08:00:00\n`. */
+const timeLine = String.raw`Time(?:\\t|[ \t])*:[^"\\\n]{1,4096}["\\]`;
+/** An event that is JSON itself, with its quotes escaped: `{\"op_code\"`. */
+const certificateStart = String.raw`\{${blanks}\\"(?:object_handle|op_code)\\"`;
+/** An event as a JSON string, as `jq` prints it. */
+const quotedEvent = new RegExp(`(?:${keyOfEvent})?"${blanks}(?:${timeLine}|${certificateStart})`)
+  .source;
 /** Rules out a quoted cell followed by another: that is CSV. */
 const noCells = /(?!"[^"\n]{0,4096}"[,;\t][^\r\n])/.source;
 const json = new RegExp(`^\\s*${noCells}(?:[[{]\\s*(?:["[\\]{}]|$|1\\d{12},\\s*")|${quotedEvent})`);

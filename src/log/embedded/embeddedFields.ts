@@ -138,9 +138,12 @@ function mayBeProse(fieldText: string, before: string): boolean {
   return /[a-z] $/i.test(before) || !/\s:|Handle|: ?0x|\(\d+\)$/.test(fieldText);
 }
 
-/** A whole identifier with its code, or a response that is a whole string or cell. */
-const loneValue =
-  /(?<=^|\W|\\[nrt])([A-Z]+_\w+)(?: ?\((?:0x[\da-f]+|\d+)\))?|(?<=")\d+:HSM (?:Return|Error):[^"\\\n]*(?=")|(?<=[,;\t])\d+:HSM (?:Return|Error):[^",;\t\r\n]*/g;
+/** A whole identifier, which is captured, and its code if it has one: `CN_LOGIN (0xd)`. */
+const loneName = String.raw`(?<=^|\W|\\[nrt])([A-Z]+_\w+)(?: ?\((?:0x[\da-f]+|\d+)\))?`;
+const responseStart = String.raw`\d+:HSM (?:Return|Error):`;
+const responseAsString = String.raw`(?<=")${responseStart}[^"\\\n]*(?=")`;
+const responseAsCell = String.raw`(?<=[,;\t])${responseStart}[^",;\t\r\n]*`;
+const loneValue = new RegExp([loneName, responseAsString, responseAsCell].join('|'), 'g');
 
 /** Values without a label: in a sentence or a query, or where each field has a member or a column. */
 function* findLoneValues(piece: string, between: TextExtent): Generator<EmbeddedEvent> {

@@ -20,8 +20,25 @@ const clientHeadLength = 1 << 20;
 const rawClue = /^[^]{0,4096}?(?:Opcode|op_code)/;
 
 /** The same test for client logs. Other software prints similar errors, so the text must also mention an HSM. */
-const clientClue =
-  /[Cc]loud[Hh][Ss][Mm]|HSM|Hsm|\] ThreadId\(|liquidSecurity|LIQUIDSECURITY|Cfm[23]|CKR_|[Cc]avium|pkcs11|PKCS ?#?11|kmsuser|CustomKeyStore|-coverage"|_mgmt_util|Node id \d/;
+const clientClue = new RegExp(
+  [
+    '[Cc]loud[Hh][Ss][Mm]',
+    'HSM|Hsm',
+    // A record of Client SDK 5
+    String.raw`\] ThreadId\(`,
+    'liquidSecurity|LIQUIDSECURITY',
+    'Cfm[23]',
+    'CKR_',
+    '[Cc]avium',
+    'pkcs11|PKCS ?#?11',
+    'kmsuser',
+    'CustomKeyStore',
+    // A key or user that the CloudHSM CLI lists: `"cluster-coverage"`
+    '-coverage"',
+    '_mgmt_util',
+    String.raw`Node id \d`,
+  ].join('|'),
+);
 
 /** Settings, policies and manifests mention CloudHSM too, but rarely have a time, a level, a message or an error code. */
 const recordClue =

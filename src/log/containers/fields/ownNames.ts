@@ -22,9 +22,12 @@ const dottedNames: ReadonlySet<string> = new Set([
   'keys.key',
 ]);
 
+const place = 'file|line|offset|length|record';
+const sender = String.raw`by(?:name|sure|login\w*)?|sure|login(?:stream|rebootcounter|sequence)`;
 /** Metadata that our exports add to an event: its place and who acted. */
-const metadataName =
-  /^(?:v|kind|file|line|offset|length|record|source(?:file|line|offset|length|record)|opcodeknown|by(?:name|sure|login\w*)?|sure|login(?:stream|rebootcounter|sequence)|copyof\w*)$/;
+const metadataName = new RegExp(
+  String.raw`^(?:v|kind|${place}|source(?:${place})|opcodeknown|${sender}|copyof\w*)$`,
+);
 
 /** Whether a record comes from one of our exports, even with fields removed. */
 export function isOwnExport(values: readonly RecordEntry[]): boolean {

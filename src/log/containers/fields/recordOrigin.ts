@@ -25,13 +25,22 @@ const streamName = /(?:logs?\.?streams?(?:\.?(?:names?|arns?))?|(?:^|\.)hsm(?:\.
 const clusterName =
   /(?:logs?\.?groups?(?:\.?(?:names?|arns?|identifier))?|cluster(?:\.?id)?|^log)$/;
 
-/**
- * Names whose value tells sources apart: `source` (Splunk, `region:group:stream`), `_sourceName`
- * (Sumo Logic), `tag` (Fluent Bit), `ddtags` (Datadog), `labels` (Loki), `log.file.path`
- * (Filebeat), `$path` (Athena), an S3 key, an ARN.
- */
-const sourceName =
-  /(?:stream|source(?:name|host|category)?|host(?:name)?|tags?|labels?|path|file(?:name)?|(?:pod|container)\.?(?:name|id)?|(?:s3|object).*key|^key|arn|ur[il]|resource(?:\.?(?:name|id))?)$/;
+/** The ends of names whose value tells sources apart, in `plainPath` form. */
+const sourceNameEnd = [
+  'stream',
+  // Splunk's source is region:group:stream, and Sumo Logic has _sourceName.
+  'source(?:name|host|category)?',
+  'host(?:name)?',
+  // Fluent Bit, Datadog and Loki: `tag`, `ddtags`, `labels`
+  'tags?|labels?',
+  // Filebeat and Athena: `log.file.path`, `$path`
+  'path|file(?:name)?',
+  String.raw`(?:pod|container)\.?(?:name|id)?`,
+  '(?:s3|object).*key|^key',
+  'arn|ur[il]',
+  String.raw`resource(?:\.?(?:name|id))?`,
+].join('|');
+const sourceName = new RegExp(`(?:${sourceNameEnd})$`);
 
 /** Users choose parts of an event, and these members hold them. */
 const eventPartName = /user|(?:^|\.)(?:message|by)$/;

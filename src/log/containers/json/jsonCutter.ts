@@ -1,6 +1,7 @@
 import { findMatchEnd } from '../../text/matchAt';
 import { hasHsmId } from '../../syntax/hsmId';
 import type { Damage } from '../notes/describeDamage';
+import { maxStartLength, recordStart, rowStart } from './recordStart';
 
 /** A range of the text passed to `JsonCutter.cut`. */
 export type JsonPiece =
@@ -21,17 +22,6 @@ const streamed = /"(?:events|results)"\s*:\s*\[/iy;
 const streamedCut = /"(?:events|results)"\s*(?::\s*)?$/iy;
 
 const maxEnvelopeLength = 1 << 16;
-
-/**
- * Where to resume after damage: the start of a log event, record, row or bare message. A match and
- * its lookbehind fit in `maxStartLength`.
- */
-const recordStart =
-  /\{\s{0,64}"(?:timestamp|message|ingestionTime|eventId|id|logStreamName|messageType|owner|logGroup|awslogs|attemptsMade|object_handle|op_code|v|sequence_number|@timestamp|@message|events)"\s{0,64}:|\[\s{0,64}(?:1\d{12}\s{0,64},|"(?:hsm|cluster)-[0-9a-zA-Z]{6,20}"\s{0,64},|\{\s{0,64}"field"|"Time(?:\\t|[ \t]){0,8}:)|(?<=\n[ \t]{0,64})(?:"[^"\\\n]{1,64}"[ \t]{0,8}:[ \t]{0,8})?"(?:Time(?:\\t|[ \t]){0,8}:|\{(?:\\[nrt]|[ \t]){0,16}\\"(?:object_handle|op_code)\\")/g;
-const maxStartLength = 320;
-/** The start of an array that is a single row. */
-const rowStart =
-  /\[\s{0,64}(?:1\d{12}\s{0,64},|"(?:hsm|cluster)-[0-9a-zA-Z]{6,20}"\s{0,64},|\{\s{0,64}"field")/y;
 
 /** The start of a string, object or array, possibly cut off by the end of the text. */
 const valueStart =

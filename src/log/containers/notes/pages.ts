@@ -5,8 +5,11 @@ import type { JsonValue } from '../json/jsonValue';
 /** A token that promises another page. Those of `get-log-events` do not: it always has both. */
 const token = /"next_?token"\s*:\s*"[^"]/i;
 const streamTokens = /"next_?(?:forward|backward)_?token"\s*:\s*"([^"]*)/gi;
-const unfinished =
-  /"[sS]tatus"\s*:\s*(?:\{\s*"Value"\s*:\s*)?"(?:Scheduled|Running|Failed|Cancelled|Timeout|Unknown)"|"(?:timed_out|terminated_early)"\s*:\s*true|"_shards"[^}]{0,200}"failed"\s*:\s*[1-9]/;
+/** Logs Insights: `"status": "Running"`, and in PowerShell `"Status": { "Value": "Running"`. */
+const queryStatus = String.raw`"[sS]tatus"\s*:\s*(?:\{\s*"Value"\s*:\s*)?"(?:Scheduled|Running|Failed|Cancelled|Timeout|Unknown)"`;
+const stoppedSearch = String.raw`"(?:timed_out|terminated_early)"\s*:\s*true`;
+const failedShards = String.raw`"_shards"[^}]{0,200}"failed"\s*:\s*[1-9]`;
+const unfinished = new RegExp([queryStatus, stoppedSearch, failedShards].join('|'));
 const matches =
   /"(?:recordsMatched|numFound|total_results|hits\.total)"\s*:\s*(?:\{[^}]{0,99}"value"\s*:\s*)?"?([\d.e+]+)/i;
 
@@ -39,13 +42,35 @@ export function parseSearchClaims({ members }: JsonValue): PageClaims | undefine
   return parsePageClaims(envelope.join(), rows.elements.length);
 }
 
-/** A line with which the AWS CLI gives up. Source: botocore, exceptions.py. */
-const errorLine =
-  /^(?:aws: \[ERROR\]: |(?:aws(?:\.exe)? : |botocore\.[\w.]+: )?(?:An error occurred (?:\(|while reading)|An HTTP Client |(?:Read|Connect) timeout on endpoint|Could not connect to the endpoint|Connection was closed before|Failed to connect to proxy|SSL validation failed|Unable to locate credentials|Error when retrieving (?:token|credentials)|Error loading SSO Token|The SSO session associated|Your session has expired|Credentials were refreshed, but|\(?['"]Connection (?:broken|aborted)))/m;
+/** How the AWS CLI's messages begin. Source: botocore, exceptions.py. */
+const errorStart = [
+  String.raw`An error occurred (?:\(|while reading)`,
+  'An HTTP Client ',
+  '(?:Read|Connect) timeout on endpoint',
+  'Could not connect to the endpoint',
+  'Connection was closed before',
+  'Failed to connect to proxy',
+  'SSL validation failed',
+  'Unable to locate credentials',
+  'Error when retrieving (?:token|credentials)',
+  'Error loading SSO Token',
+  'The SSO session associated',
+  'Your session has expired',
+  'Credentials were refreshed, but',
+  String.raw`\(?['"]Connection (?:broken|aborted)`,
+].join('|');
+/** What PowerShell or Python puts before such a message: `aws.exe : `, `botocore.exceptions.ClientError: `. */
+const errorPrefix = String.raw`aws(?:\.exe)? : |botocore\.[\w.]+: `;
+/** A line with which the AWS CLI gives up. */
+const errorLine = new RegExp(
+  String.raw`^(?:aws: \[ERROR\]: |(?:${errorPrefix})?(?:${errorStart}))`,
+  'm',
+);
 
-/** The code of an error: a service's, an HTTP status, or the AWS CLI's own. */
-const errorCode =
-  /[A-Z]\w*(?:Exception|Error|Failure|Unavailable|Denied|Expired|Exceeded|DoesNotMatch|Timeout|Token(?:Id)?)|Throttling|[45]\d\d|No(?:Credentials|Region)|Configuration|ParamValidation/;
+const serviceCode = String.raw`[A-Z]\w*(?:Exception|Error|Failure|Unavailable|Denied|Expired|Exceeded|DoesNotMatch|Timeout|Token(?:Id)?)|Throttling`;
+const httpStatus = String.raw`[45]\d\d`;
+const cliCode = 'No(?:Credentials|Region)|Configuration|ParamValidation';
+const errorCode = new RegExp([serviceCode, httpStatus, cliCode].join('|'));
 
 /** Also in the `--cli-error-format` json, yaml, text or table. Source: aws-cli, awscli/errorhandler.py. */
 export const awsCliError = new RegExp(
