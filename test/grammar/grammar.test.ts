@@ -1,5 +1,5 @@
 import * as assert from 'node:assert';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import * as path from 'node:path';
 import * as fc from 'fast-check';
 import { loadWASM, OnigScanner, OnigString } from 'vscode-oniguruma';
@@ -10,7 +10,7 @@ import type { GrammarTestCase } from 'vscode-tmgrammar-test/dist/unit/model';
 import { fieldLabels } from '../../src/log/syntax/labels';
 import { responseOutcome } from '../../src/log/event/outcome';
 import { parseResponse } from '../../src/log/syntax/values';
-import { skip } from '../host/skips';
+import { guideLog } from '../fixtures/guideEvents';
 
 const auditScope = 'source.cloudhsm-audit';
 const decodedScope = 'source.cloudhsm-decoded';
@@ -28,7 +28,6 @@ const grammarPaths: Readonly<Record<string, string>> = {
   [resultScope]: path.resolve('syntaxes', 'cloudhsm-result.tmLanguage.json'),
 };
 const fixtureFolder = path.resolve('test', 'grammar');
-const documentedEvents = path.resolve('../shared/reference/samples/documented-events.log');
 
 const unknownLabel = 'markup.changed.label.unknown.cloudhsm-audit';
 const success = 'markup.inserted.response';
@@ -228,10 +227,8 @@ describe('the grammars in VS Code’s tokeniser', () => {
     );
   });
 
-  it('find no unknown label in the events that AWS documents', function () {
-    if (!existsSync(documentedEvents))
-      skip(this, 'there is no copy of the events that AWS documents');
-    const lines = readFileSync(documentedEvents, 'utf8').split('\n').filter(Boolean);
+  it('find no unknown label in the events that AWS documents', () => {
+    const lines = guideLog().split('\n').filter(Boolean);
     for (const line of lines) {
       const scopes = tokens(audit, line).flatMap((token) => token.scopes);
       assert.ok(
