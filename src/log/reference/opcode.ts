@@ -29,7 +29,15 @@ export type OpcodeCategory =
   | 'marker'
   | 'read';
 
-/** What the replay of a cluster does with an opcode. For `other`, only the sender matters. */
+/**
+ * What the replay of a cluster does with an opcode. Choose by what a success does to users, keys and logins, not by the
+ * opcode's name. If it does nothing to them, choose `other`, for which only the sender matters. For the keys in an event:
+ * - `generate-key`, `import-key` or `derive-key` if they are new;
+ * - `destroy-key` if they are deleted, or `tombstone-key` if that also shows that they were persistent;
+ * - `change-key` if their attributes or sharing change, which other HSMs log too;
+ * - `use-key` if they stay as they are, as in an export;
+ * - `extract-key` and `insert-key` only for the two halves of a copy from one HSM to another.
+ */
 export type ReplayCommand =
   | 'login'
   | 'logout'
