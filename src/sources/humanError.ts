@@ -28,6 +28,8 @@ export interface ErrorSummary {
   readonly retryLabel?: string;
   /** The IAM action that was denied. */
   readonly missingAction?: string;
+  /** Such as "A session policy". Only if an Allow in the caller's own policy would not help. */
+  readonly refusingPolicy?: string;
 }
 
 interface HumanErrorOptions extends ErrorOptions {
@@ -70,6 +72,11 @@ export class HumanError extends Error {
     this.logGroup = options?.logGroup;
     this.nature = options?.nature;
   }
+}
+
+/** The message of a refusal that names a kind of policy. It replaces any advice to ask for a permission. */
+export function describePolicyRefusal({ message, summary }: HumanError): string | undefined {
+  return summary?.refusingPolicy === undefined ? undefined : message;
 }
 
 /** Wraps an unexpected error in a message that points to the log. */

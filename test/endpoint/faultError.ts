@@ -42,7 +42,7 @@ export function faultError(
     case 'clockSkew':
       return clockSkewError(request, now + fault.milliseconds);
     case 'accessDenied':
-      return accessDenied(fault.principal ?? 'user/auditor', account, request);
+      return accessDenied(fault, account, request);
     case 'dropBeforeAnswer':
     case 'dropInBody':
     case 'slowBody':
@@ -60,7 +60,11 @@ function clockSkewError({ signedAt }: ServiceRequest, now: number): ServiceError
   return invalidSignature(signedAt, now, MAX_SKEW_MS);
 }
 
-function accessDenied(principal: string, account: Account, request: ServiceRequest): ServiceError {
+function accessDenied(
+  { principal = 'user/auditor', reason }: Extract<DrawnFaults['fault'], { kind: 'accessDenied' }>,
+  account: Account,
+  request: ServiceRequest,
+): ServiceError {
   const { operation, service, input } = request;
   const action = `${service.actionPrefix}:${operation}`;
   const place = service === LOGS ? ` on resource: ${resource(account, input)}` : '';
@@ -68,7 +72,7 @@ function accessDenied(principal: string, account: Account, request: ServiceReque
   return new ServiceError(
     'AccessDeniedException',
     `User: ${arn} is not authorized to perform: ${action}${place} ` +
-      `because no identity-based policy allows the ${action} action`,
+      (reason ?? `because no identity-based policy allows the ${action} action`),
   );
 }
 

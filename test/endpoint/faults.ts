@@ -12,8 +12,11 @@ export type Fault =
   | { readonly kind: 'expiredToken' }
   /** `UnrecognizedClientException`, 400: no such access key. */
   | { readonly kind: 'unrecognizedClient' }
-  /** `AccessDeniedException`, 400. `principal` is the ARN suffix. Default: `user/auditor`. */
-  | { readonly kind: 'accessDenied'; readonly principal?: string }
+  /**
+   * `AccessDeniedException`, 400. `principal` is the ARN suffix. Default: `user/auditor`.
+   * `reason` ends the message. Default: no identity-based policy allows the action.
+   */
+  | { readonly kind: 'accessDenied'; readonly principal?: string; readonly reason?: string }
   /** Executes the request, then disconnects without a response. */
   | { readonly kind: 'dropBeforeAnswer' }
   /** Executes the request, then disconnects halfway through the body. */

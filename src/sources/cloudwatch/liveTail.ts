@@ -1,7 +1,7 @@
 import type { StartLiveTailResponseStream } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
 import type { AwsConnection } from '../model/connection';
-import { HumanError } from '../humanError';
+import { describePolicyRefusal, HumanError } from '../humanError';
 import type { LiveEvent, LiveUpdate } from '../model/logSource';
 import { isLogsEndpoint } from './calls/serviceConnection';
 import { awsCauseOf, awsErrorOf, namesKmsKey } from './errors/awsErrorKind';
@@ -41,7 +41,7 @@ export function explainLiveTailRefusal(error: unknown): unknown {
     cause.name === 'AccessDeniedException'
       ? l10n.t('The credentials in use do not allow logs:StartLiveTail.')
       : l10n.t('There is no Live Tail for this log group at this endpoint.');
-  return unavailable(sentence, error.cause);
+  return unavailable(describePolicyRefusal(error) ?? sentence, error.cause);
 }
 
 function unavailable(message: string, cause: unknown): HumanError {

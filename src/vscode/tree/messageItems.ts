@@ -60,8 +60,11 @@ export function messageItem(node: MessageNode): vscode.TreeItem {
 
 export function actionItem({ command, message }: ActionNode): vscode.TreeItem {
   const [label, iconId] = actions[command];
-  const { missingAction = '', retryLabel } = message?.error?.summary ?? {};
-  const usualTitle = vscode.l10n.t(label, printable(missingAction));
+  const { missingAction = '', refusingPolicy, retryLabel } = message?.error?.summary ?? {};
+  const usualTitle =
+    refusingPolicy === undefined
+      ? vscode.l10n.t(label, printable(missingAction))
+      : vscode.l10n.t('{0} blocks {1}', refusingPolicy, printable(missingAction));
   const title = command === 'retry' ? (retryLabel ?? usualTitle) : usualTitle;
   const item = new vscode.TreeItem(title);
   item.iconPath = themeIcon(iconId, 'textLink.foreground');

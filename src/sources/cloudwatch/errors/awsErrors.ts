@@ -166,7 +166,7 @@ function chooseAdvice(
         'The clock of this computer differs too much from that of AWS. Set the clock, then try again.',
       );
     case 'accessDenied':
-      return namesKmsKey(error) ? keyDenied(error, call) : accessDenied(error, call);
+      return explainDenial(error, call);
     case 'noSuchRegion':
       return {
         message: l10n.t(
@@ -267,7 +267,101 @@ function chooseAdvice(
   }
 }
 
-function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsCall): ErrorAdvice {
+/** A kind of policy that AWS names in a refusal. */
+interface PolicyKind {
+  /** Matches AWS's name for it at the start of a text. */
+  readonly pattern: RegExp;
+  /** Its name at the start of a sentence. */
+  readonly name: string;
+  /** Who can change it. */
+  readonly owner: string;
+  /** Whether it is the caller's own, so that an Allow helps unless there is a Deny. */
+  readonly isOwn?: true;
+}
+
+/** Source: IAM User Guide, "Troubleshoot access denied error messages". */
+const policyKinds: readonly PolicyKind[] = [
+  {
+    pattern: /^service control policy/i,
+    name: 'A service control policy',
+    owner: 'an administrator of your AWS organization',
+  },
+  {
+    pattern: /^resource control policy/i,
+    name: 'A resource control policy',
+    owner: 'an administrator of the AWS organization that owns the resource',
+  },
+  {
+    pattern: /^VPC endpoint policy/i,
+    name: 'A VPC endpoint policy',
+    owner: 'the network administrator who owns the endpoint',
+  },
+  {
+    pattern: /^permissions boundary/i,
+    name: 'A permissions boundary',
+    owner: 'the IAM administrator of your user or role',
+  },
+  {
+    // The guide has both spellings.
+    pattern: /^sessions? policy/i,
+    name: 'A session policy',
+    owner: 'the owner of the tool or profile that starts your session',
+  },
+  {
+    pattern: /^resource-based policy/i,
+    name: 'A resource-based policy',
+    owner: 'the owner of the resource',
+  },
+  { pattern: /^role trust policy/i, name: 'A role trust policy', owner: 'the owner of the role' },
+  {
+    pattern: /^identity-based policy/i,
+    name: 'An identity-based policy',
+    owner: 'the IAM administrator of your user or role',
+    isOwn: true,
+  },
+];
+
+/** What precedes the kind of policy. A VPC endpoint can refuse "transitively through" the policy that has to change. */
+const policyLead = /\b(?:because no|(explicit deny in|transitively through) (?:an?|the)) /gi;
+
+/** The kind of policy that refused, unless AWS names none or an Allow in the caller's own policy would help. */
+function findRefusingPolicy(message: string): (PolicyKind & { isDeny: boolean }) | undefined {
+  // The reason comes last, after the names of the caller and the resource.
+  const lead = [...message.matchAll(policyLead)].at(-1);
+  if (lead === undefined) return undefined;
+  const rest = message.slice(lead.index + lead[0].length);
+  const kind = policyKinds.find(({ pattern }) => pattern.test(rest));
+  const isDeny = lead[1] !== undefined;
+  return kind === undefined || (kind.isOwn && !isDeny) ? undefined : { ...kind, isDeny };
+}
+
+function explainDenial(given: AwsError, call: AwsCall): ErrorAdvice {
+  // A stream's name may contain any words, also those of a reason.
+  const streamPart = `:log-stream:${call.logStream ?? ''}`;
+  const error = { ...given, message: given.message.replace(streamPart, '') };
+  const { action, resource, advice } = namesKmsKey(error)
+    ? keyDenied(error, call)
+    : accessDenied(error, call);
+  const summary = { ...summarizeAwsError('accessDenied'), missingAction: action };
+  const policy = findRefusingPolicy(error.message);
+  if (policy === undefined) return { message: advice, remedy: 'editConnection', summary };
+  const refusingPolicy = l10n.t(policy.name);
+  const sentence = policy.isDeny
+    ? '{0} denies {1} on {2}. Ask {3} to change that policy.'
+    : '{0} does not allow {1} on {2}. Ask {3} to change that policy.';
+  const message = l10n.t(sentence, refusingPolicy, action, resource, l10n.t(policy.owner));
+  return { message, remedy: 'retry', summary: { ...summary, refusingPolicy } };
+}
+
+/** What AWS refused. */
+interface Denial {
+  readonly action: string;
+  readonly resource: string;
+  /** The message if there is no kind of policy to name. */
+  readonly advice: string;
+}
+
+function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsCall): Denial {
   // Prefer the action the service names: it may be AssumeRole rather than our operation.
   const action = /perform: ([\w-]+:\w+)/.exec(error.message)?.[1] ?? awsAction(operation);
   const everything =
@@ -278,20 +372,19 @@ function accessDenied(error: AwsError, { operation, connection, logGroup }: AwsC
   const sentence = /explicit deny/i.test(error.message)
     ? 'A policy denies {0} on {1}. Ask the account administrator, or change {2}.'
     : 'The credentials in use do not allow {0} on {1}. Ask for that permission, or change {2}.';
-  const message = l10n.t(sentence, action, resource, formatSetting(connection, 'profile'));
-  const summary = { ...summarizeAwsError('accessDenied'), missingAction: action };
-  return { message, remedy: 'editConnection', summary };
+  const advice = l10n.t(sentence, action, resource, formatSetting(connection, 'profile'));
+  return { action, resource, advice };
 }
 
-function keyDenied(error: AwsError, { logGroup }: AwsCall): ErrorAdvice {
+function keyDenied(error: AwsError, { logGroup }: AwsCall): Denial {
   const action = /perform: (kms:\w+)/.exec(error.message)?.[1] ?? 'kms:Decrypt';
-  const message = l10n.t(
-    'AWS denies the use of the KMS key that encrypts {0}. Ask for {1} on that key, and check that the key is enabled and that its policy allows CloudWatch Logs.',
-    logGroup ?? l10n.t('the events'),
+  const resource = l10n.t('the KMS key that encrypts {0}', logGroup ?? l10n.t('the events'));
+  const advice = l10n.t(
+    'AWS denies the use of {0}. Ask for {1} on that key, and check that the key is enabled and that its policy allows CloudWatch Logs.',
+    resource,
     action,
   );
-  const summary = { ...summarizeAwsError('accessDenied'), missingAction: action };
-  return { message, remedy: 'editConnection', summary };
+  return { action, resource, advice };
 }
 
 /** Returns the error's name or code if it looks like one. A server can send anything. */

@@ -477,6 +477,13 @@ describe('the MCP server', () => {
     afterEach(() => endpoint.faults.clear());
     after(() => Promise.all([endpoint.stop(), awsFiles.remove()]));
 
+    it('names the kind of policy that refuses a request @slow', async () => {
+      const reason = 'with an explicit deny in a permissions boundary';
+      endpoint.faults.add({ kind: 'accessDenied', reason });
+      const assistant = await start(operands);
+      assert.match(await assistant.error('count'), /A permissions boundary denies logs:/);
+    });
+
     it('does not pass on what a proxy answers in place of AWS @slow', async () => {
       const proxy = await startProxy(endpoint.url);
       const body = '{"__type":"ResourceNotFoundException","message":"No such log group."}';

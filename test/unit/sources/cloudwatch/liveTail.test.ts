@@ -130,6 +130,12 @@ describe('a live tail of CloudWatch', () => {
       /no Live Tail/,
     ],
     ['a policy does not allow it', {}, { kind: 'accessDenied' }, /do not allow logs:StartLiveTail/],
+    [
+      'a VPC endpoint policy denies it',
+      {},
+      { kind: 'accessDenied', reason: 'with an explicit deny in a VPC endpoint policy' },
+      /^A VPC endpoint policy denies logs:StartLiveTail .* Ask the network administrator/,
+    ],
   ] as const) {
     it(`is unavailable when ${what}`, async () => {
       await start(options);

@@ -65,10 +65,10 @@ const cases: readonly Case[] = [
     remedy: 'editConnection',
   },
   {
-    when: 'a service control policy denies the call',
+    when: 'a policy of no stated kind denies the call',
     thrown: service(
       'AccessDeniedException',
-      'not authorized to perform: logs:GetLogEvents on resource: y with an explicit deny in a service control policy',
+      'not authorized to perform: logs:GetLogEvents on resource: y with an explicit deny',
     ),
     call: readCall,
     kind: 'accessDenied',
