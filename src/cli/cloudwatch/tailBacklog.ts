@@ -46,7 +46,7 @@ export async function readBacklog(request: BacklogRequest, last: LastEvents): Pr
     const context = { clock: systemClock, random: Math.random, signal, onRetry: retryReporter(io) };
     const result = await searchEntries(source, search, context, last);
     // A tail does not need the permission to search.
-    if (source.isSearchDenied !== true)
+    if (source.searchDenial === undefined)
       return { entries: result.entries, unread: [...describeUnsearched(result)] };
   }
   const select = (entries: readonly StreamEvent[]) => filterEntries(query, entries);

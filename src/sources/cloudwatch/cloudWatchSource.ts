@@ -1,4 +1,4 @@
-import { HumanError } from '../humanError';
+import { asHumanError, HumanError } from '../humanError';
 import { systemClock } from '../clock';
 import type { AwsConnection, EndpointOverride } from '../model/connection';
 import {
@@ -75,7 +75,7 @@ export class CloudWatchSource implements LogSource {
   private healthSource: Promise<HealthSource> | undefined;
   readonly insights: InsightsSource;
   readonly hasLinkedAccounts: boolean;
-  isSearchDenied = false;
+  searchDenial: HumanError | undefined;
 
   constructor(
     private readonly connection: AwsConnection,
@@ -284,12 +284,12 @@ export class CloudWatchSource implements LogSource {
       const answer = await this.requestPage(target, { ...request, ...paging }, signal).catch(
         async (error: unknown) => {
           const kind = classifyAwsError(awsCauseOf(error), this.connection);
-          this.isSearchDenied = kind === 'accessDenied';
+          this.searchDenial = kind === 'accessDenied' ? asHumanError(error) : undefined;
           if (kind !== 'logStreamGone') throw error;
           throw await this.explainMissingStreams(error, cluster, named, signal);
         },
       );
-      this.isSearchDenied = false;
+      this.searchDenial = undefined;
       const items = (answer.events ?? []).map(
         ({ logStreamName = '', timestamp = 0, message = '', eventId }) => ({
           stream: logStreamName,

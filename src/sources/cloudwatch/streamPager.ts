@@ -7,7 +7,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { dayMs, type MsRange } from '../../log/time/units';
-import { HumanError } from '../humanError';
+import { describePolicyRefusal, HumanError } from '../humanError';
 import type { KnownStream, StoredEvent } from '../model/logGroup';
 import {
   type EventPage,
@@ -122,7 +122,7 @@ export class StreamPager {
     const { source, position, rest } = this;
     if (this.stream.creationTime === undefined)
       this.stream = await lookUpStream(source, this.stream, this.options.signal);
-    if (source.isSearchDenied === true) return;
+    if (source.searchDenial !== undefined) return;
     try {
       const range = this.isForward ? await this.trimStart(rest) : await this.trimEnd(rest);
       if (range.from >= range.to) this.isDone = true;
@@ -185,10 +185,11 @@ export class StreamPager {
     const days = Math.min(maxAgeDays, Math.max(0, spanMs / dayMs));
     const spare = maxStalePages[hasEvents || this.hasEventsAhead ? 'ifEventsRemain' : 'otherwise'];
     if (stalePages < spare + days) return;
+    const { searchDenial } = this.source;
     const advice =
-      this.source.isSearchDenied === true
-        ? l10n.t('Allow logs:FilterLogEvents, which can confirm that a time range is empty.')
-        : undefined;
+      searchDenial &&
+      (describePolicyRefusal(searchDenial) ??
+        l10n.t('Allow logs:FilterLogEvents, which can confirm that a time range is empty.'));
     throw new EndlessPagesError('GetLogEvents', stalePages, advice);
   }
 }

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { describePolicyRefusal } from '../humanError';
 import type { LogStream } from '../model/logGroup';
 import { seemsActiveSince } from '../model/logSource';
 import type { MsRange } from '../../log/time/units';
@@ -41,15 +42,17 @@ export async function findActiveStreams(
   }
   const rest = [...idle];
   const next = rest[maxUnknown];
+  const { searchDenial } = options.source;
   const unasked =
     next &&
     l10n.t(
       'Streams that have been idle since {0} or longer are not asked for new events: {1}. {2}',
       new Date(lastOf(next)).toISOString().slice(0, 10),
       rest.length - maxUnknown,
-      options.source.isSearchDenied === true
-        ? l10n.t('Allow logs:FilterLogEvents to include them.')
-        : l10n.t('The search of the log group did not finish.'),
+      searchDenial === undefined
+        ? l10n.t('The search of the log group did not finish.')
+        : (describePolicyRefusal(searchDenial) ??
+            l10n.t('Allow logs:FilterLogEvents to include them.')),
     );
   return { active, unknown: rest.slice(0, maxUnknown), unasked };
 }

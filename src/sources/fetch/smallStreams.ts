@@ -55,7 +55,7 @@ async function readBatch<Wanted extends WantedRange>(
   const { source, clock, signal } = options;
   const cluster = batch[0]?.stream.cluster;
   if (cluster === undefined || source.search === undefined) return [];
-  if (source.isSearchDenied === true || budget.requests <= 0) return [];
+  if (source.searchDenial !== undefined || budget.requests <= 0) return [];
   const askedAtMs = clock.nowMs();
   const found = new Map<string, StoredEvent[]>();
   const foundIn = ({ stream }: Wanted): readonly StoredEvent[] => found.get(stream.name) ?? [];

@@ -168,8 +168,8 @@ export interface LogSource {
    * any order. Omitted if the source does not support filter patterns.
    */
   search?(cluster: Cluster, options: SearchOptions): AsyncIterable<FoundPage>;
-  /** Whether the last `search` lacked its permission. */
-  readonly isSearchDenied?: boolean;
+  /** The error of the last `search`, if that lacked its permission. */
+  readonly searchDenial?: HumanError | undefined;
   /** Omitted if the source does not support Logs Insights. */
   readonly insights?: InsightsSource;
 }

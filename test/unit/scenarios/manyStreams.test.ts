@@ -211,5 +211,12 @@ describe('a log group with several streams @slow', () => {
       const { stderr } = await groupEndpoint.run(['tail', '--since', '1h', '--until', '1m']);
       assert.match(stderr, /not asked for new events: 100\..*logs:FilterLogEvents/);
     });
+
+    it('names the kind of policy that makes tail skip streams', async () => {
+      const reason = 'with an explicit deny in a session policy';
+      endpoint.faults.add({ kind: 'accessDenied', reason }, { operation: 'FilterLogEvents' });
+      const { stderr } = await groupEndpoint.run(['tail', '--since', '1h', '--until', '1m']);
+      assert.match(stderr, /new events: 100\. A session policy denies logs:FilterLogEvents/);
+    });
   });
 });

@@ -122,6 +122,14 @@ describe('paging through a stream @slow', () => {
         if (code > 0)
           assert.match(stderr, /hsm-old was not fully read.*Allow logs:FilterLogEvents/);
       });
+
+      if (endless.length === 1) return;
+      it('names the kind of policy that denies FilterLogEvents', async () => {
+        const reason = 'with an explicit deny in a session policy';
+        endpoint.faults.add({ kind: 'accessDenied', reason }, { operation: 'FilterLogEvents' });
+        const { stderr } = await run(['fetch']);
+        assert.match(stderr, /not fully read.*A session policy denies logs:FilterLogEvents/);
+      });
     });
   }
 });
