@@ -12,7 +12,7 @@ import {
 import { affectedLogOf, protectionCallName, type TrailEvent } from '../../log/trail/trailEvent';
 import { parseTrailEvents } from '../../log/trail/trailRecords';
 import { awsCauseOf } from '../cloudwatch/errors/awsErrorKind';
-import { HumanError } from '../humanError';
+import { describePolicyRefusal, HumanError } from '../humanError';
 import { type LogSource, listAllStreams } from '../model/logSource';
 import type { Cluster, GroupSettings, LogStream } from '../model/logGroup';
 import {
@@ -35,6 +35,8 @@ interface CallResult<Value> {
   readonly mayBeCopy?: true;
   /** Whether CloudHSM refused to say if the cluster is here. */
   readonly isOwnerUnchecked?: true;
+  /** Whether `unread` names the kind of policy that refused. */
+  readonly isByPolicy?: boolean;
 }
 
 /** The settings and CloudTrail calls that show whether a log group may have lost events. */
@@ -182,7 +184,8 @@ async function tryCall<Value>(
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
     const isOutage = error.nature !== undefined || awsCauseOf(error).code === 'ECONNREFUSED';
-    return { value: otherwise, unread: error.message, isOutage };
+    const isByPolicy = describePolicyRefusal(error) !== undefined;
+    return { value: otherwise, unread: error.message, isOutage, isByPolicy };
   }
 }
 
@@ -294,7 +297,8 @@ async function checkOwnership(
       'Could not check that the cluster is in this account and region. {0}',
       listed.unread,
     );
-    return listed.isOutage ? { unread, isOutage: true } : { unread, isOwnerUnchecked: true };
+    if (listed.isOutage) return { unread, isOutage: true };
+    return { unread, isOwnerUnchecked: true, isByPolicy: listed.isByPolicy === true };
   }
   const unread = l10n.t(
     'Nothing shows that the cluster is in this account and region. It may have been deleted, or the log group may be a copy. For a copy, use a connection to the cluster’s own account and region.',

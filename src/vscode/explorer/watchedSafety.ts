@@ -44,7 +44,9 @@ export class WatchedSafety implements vscode.Disposable {
 
   /** A note if the cluster's account was not checked. Findings lists the untested rules, with AWS's error. */
   get notes(): readonly PageNote[] {
-    if (this.known?.clusterCalls.isOwnerUnchecked !== true) return [];
+    const { isOwnerUnchecked, isByPolicy, unread = '' } = this.known?.clusterCalls ?? {};
+    if (isOwnerUnchecked !== true) return [];
+    if (isByPolicy === true) return [plainNote(unread)];
     const text = vscode.l10n.t(
       'Could not check that the cluster is in this account and region. That needs the permission cloudhsm:DescribeClusters.',
     );
