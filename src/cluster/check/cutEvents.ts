@@ -1,6 +1,7 @@
 import { getOrAdd } from '../../log/collections/maps';
 import type { AuditEvent, AuditField } from '../../log/syntax/auditEvent';
 import { OutcomeCode } from '../../log/event/outcome';
+import { detailFields, Has } from '../../log/scan/shape';
 import type { AuditLog } from '../../log/table/auditLog';
 import { fieldLabels } from '../../log/syntax/labels';
 import { CutNames } from './cutNames';
@@ -30,8 +31,9 @@ export function findCutEvents(log: AuditLog, kinds: CheckedKinds): readonly numb
   const cut = new Set<number>();
   const certificates = new Set<number>();
   for (const [number, { facts, parts }] of kinds.all) {
-    const expected =
-      common | (detailed.get(commandKeyOf(facts)) ?? documentedDetails[facts.logType ?? ''] ?? 0);
+    const details =
+      detailed.get(commandKeyOf(facts)) ?? documentedDetails[facts.logType ?? ''] ?? 0;
+    const expected = common | (hasNoSender(facts, parts) ? details & ~userLines : details);
     if (facts.isCertificate) certificates.add(number);
     else if ((parts & expected) !== expected) cut.add(number);
     else if (facts.responseFault === 'cut' && areResponsesWhole) cut.add(number);
@@ -74,10 +76,23 @@ const commonLabels = [
   [EventPart.logType, 'Log type'],
 ] as const;
 
+const hasTargetType = Has.detail << detailFields.indexOf('targetUserType');
+const userLines = EventPart.user | EventPart.userType;
+
 /** Expected parts by log type, if the log gives no baseline. Key events vary too much to list. */
 const documentedDetails: Readonly<Partial<Record<string, number>>> = {
-  MGMT_USER_DETAILS_LOG: EventPart.user | EventPart.userType,
+  MGMT_USER_DETAILS_LOG: userLines,
 };
+
+/**
+ * Whether an event creates the appliance user, and names only that target. Nobody is logged in then.
+ * Other commands on users need a login, so the same layout there could hide who sent them.
+ */
+function hasNoSender({ opcode, has }: CheckedKind['facts'], parts: number): boolean {
+  const targetLines = Has.target | hasTargetType;
+  const namesOnlyTarget = (parts & userLines) === 0 && (has & targetLines) === targetLines;
+  return namesOnlyTarget && opcode === 'CN_CREATE_APPLIANCE_USER';
+}
 
 /** Whether a successful key command names no key. Firmware versions differ only in the label they use. */
 function lacksKey({ logType, ended }: CheckedKind['facts'], parts: number): boolean {

@@ -199,6 +199,24 @@ describe('the check of a damaged event', () => {
     assert.doesNotMatch(findingCodes([...texts.values()]), /added-line/);
   });
 
+  it('accepts the creation of the appliance user without a sender, but no other cut of a user event', () => {
+    const creation = (opcode: string, dropped: RegExp): string =>
+      eventsOf(newerForm)[2]!.replace('CN_CREATE_USER (0x3)', opcode).replace(dropped, '');
+    const isCut = (text: string): boolean =>
+      findingCodes(eventsOf(newerForm).slice(0, 4).with(2, text)).includes(cut);
+    const appliance = 'CN_CREATE_APPLIANCE_USER (0xfc)';
+    const sender = /^User (?:Name|Type).*\n/gm;
+    assert.equal(isCut(creation(appliance, sender)), false);
+    assert.equal(isCut(creation('CN_CREATE_USER (0x3)', sender)), true);
+    for (const dropped of [
+      /^User Name.*\n/m,
+      /^User Type.*\n/m,
+      /^(?:User Name|User Type|Target User Type).*\n/gm,
+      /\nUser Name[^]*/,
+    ])
+      assert.equal(isCut(creation(appliance, dropped)), true, String(dropped));
+  });
+
   it('accepts a change of firmware at a restart', () => {
     const before = eventsOf(classicForm)
       .slice(0, 3)
