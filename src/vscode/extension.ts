@@ -183,6 +183,8 @@ function registerVirtualFiles(
     return vscode.Disposable.from(
       provider,
       vscode.workspace.registerFileSystemProvider(scheme, provider, {
+        // Otherwise VS Code takes two streams whose names differ only in case for one file.
+        isCaseSensitive: true,
         isReadonly: readonlyMessage === undefined || new vscode.MarkdownString(readonlyMessage),
       }),
     );

@@ -47,6 +47,16 @@ describe('a stream of the sample, opened by its address', () => {
     );
   });
 
+  it('opens at the address that a tab of version 0.14.0 saved', async () => {
+    const saved = vscode.Uri.parse(
+      'cloudhsm-log:/sample/aws/cloudhsm/cluster-sampledemo2/hsm-a4tzqk7wnme.hsmaudit',
+    );
+    const stored = streams.find((one) => one.uri('sample').toString() === saved.toString());
+    assert.ok(stored);
+    const document = await vscode.workspace.openTextDocument(saved);
+    assert.equal(shownEvents(document).at(-1), messages(stored.events).at(-1));
+  });
+
   it('shows its newest events in the audit log language', async () => {
     for (const { uri: address, events } of streams) {
       const document = await vscode.workspace.openTextDocument(address('sample'));

@@ -87,6 +87,24 @@ describe('the tab of a raw stream', () => {
     await lens('older').waitFor({ state: 'hidden' });
   });
 
+  it('is not shared by two streams whose names differ only in case, nor after a reload', async () => {
+    const users = { 'app-east': 'first_user', 'APP-East': 'second_user' };
+    for (const [name, user] of Object.entries(users)) {
+      const entry = { message: loginOf(user), timestamp: stored[0]!.timestamp };
+      endpoint.store.seed('/aws/cloudhsm/cluster-abcdefghij3', name, [entry]);
+    }
+    for (const [name, user] of Object.entries(users)) {
+      await openStream(name);
+      await window().line(user);
+      await window().runCommand('View: Keep Editor');
+    }
+    await window().reload();
+    await window().line('second_user');
+    await window().runCommand('View: Open Previous Editor');
+    await window().line('first_user');
+    assert.deepEqual(await window().tabs(), ['app-east.hsmaudit', 'APP-East.hsmaudit']);
+  });
+
   it('offers older events if the fetched ones have no earlier failure, and goes to the nearest', async () => {
     const failures = [-4_000_000n, 162_000_000n].map((laterUsecs) => {
       const usecs = someTimeUsecs + laterUsecs;
