@@ -1,5 +1,5 @@
 /** Separates the fields of an event from the columns and the prose that follow them. */
-import type { AuditField, LogEvent } from '../syntax/auditEvent';
+import type { AuditField, LogEvent, UnparsedLine } from '../syntax/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 
 /** How a value starts if an HSM has printed it. */
@@ -54,13 +54,23 @@ export function trimRawEvent(event: LogEvent, text: string): LogEvent | undefine
     printedLength(field, '') > 0;
   const own = fields.slice(0, fields.findLastIndex(isPrinted) + 1);
   const last = own.at(-1);
-  const lines = own.map(({ labelSpan }) => labelSpan.line);
-  const hasGap = lines.some((line, index) => line > (lines[index - 1] ?? line) + 1);
-  if (last === undefined || hasGap || !isOneEvent(own)) return undefined;
+  if (last === undefined || hasGap(own, event.unparsed) || !isOneEvent(own)) return undefined;
   if (own.slice(0, -1).some(hasTextAfterValue)) return undefined;
   if (!hasTextAfterValue(last)) return { ...event, fields: own };
   const end = last.valueSpan.offset + printedLength(last, '') - span.offset;
   return decodeEvent(text, { kind: 'audit', start: 0, end }, span);
+}
+
+/** Whether prose stands between two fields, or more blank lines than usual. A double-spaced log has one after each line. */
+function hasGap(fields: readonly AuditField[], unparsed: readonly UnparsedLine[]): boolean {
+  const lines = fields.map(({ labelSpan }) => labelSpan.line);
+  const first = lines[0] ?? 0;
+  const last = lines.at(-1) ?? 0;
+  if (unparsed.some(({ line }) => line > first && line < last && !lines.includes(line)))
+    return true;
+  const steps = lines.map((line, index) => line - (lines[index - 1] ?? line));
+  const median = steps.toSorted((one, other) => one - other)[Math.floor((steps.length - 1) / 2)];
+  return steps.some((step) => step > Math.max(1, median ?? 1));
 }
 
 /** What `grep` picks from several events lacks the lines between them. */

@@ -42,6 +42,27 @@ describe('the event that a hover reads in a raw log', () => {
       assert.equal(trimmedFields(auditText().replace('Response', `${gap}\n$&`)), undefined, gap);
   });
 
+  it('is whole if a blank line follows each of its lines', () => {
+    const values = (text: string) => trimmedFields(text)?.map(({ value }) => value);
+    const whole = indexedFields(auditText()).map(({ value }) => value);
+    for (const lineEnd of ['\n\n', '\r\n\r\n', '\n \n', '\n\n\n', '\r\r\n']) {
+      const spaced = auditText().replaceAll('\n', lineEnd);
+      assert.deepEqual(values(`${spaced}${lineEnd}Operation: ask Carol`), whole, lineEnd);
+    }
+  });
+
+  it('is not joined across a wider gap in a double-spaced log, or from two lines', () => {
+    const [time] = auditText().split('\n');
+    const spaced = auditText().replaceAll('\n', '\n\n');
+    for (const text of [
+      spaced.replace('Response', '\n\n$&'),
+      spaced.replace('\nResponse', 'and later$&'),
+      auditText().replaceAll('\n', '\n...\n'),
+      `${time}\n\nResponse : 163:HSM Error: RET_USER_LOGIN_FAILURE`,
+    ])
+      assert.equal(trimmedFields(text), undefined, text);
+  });
+
   it('is not joined from lines that grep has picked', () => {
     const picked =
       'Opcode : CN_DELETE_USER (0xa1)\nResponse : 163:HSM Error: RET_USER_LOGIN_FAILURE';
