@@ -111,6 +111,15 @@ describe('the tab of a stream', () => {
     return seed(labHsm(1), labEntries(daysAgo(1)));
   }
 
+  it('has a button for Export Events… in its title bar', async () => {
+    const entries = seedTwoStreams();
+    await open(labHsm(1), '6');
+    await window().page.getByRole('button', { name: 'Export Events…' }).waitFor();
+    await takePicture(window(), 'export-button');
+    await editorAction(window(), 'Export Events…');
+    await assertExports(entries, labHsm(1));
+  });
+
   it('keeps its stream through a search, an export and a reload, until the chip is removed', async () => {
     const entries = seedTwoStreams();
     await open(labHsm(1), '6');
