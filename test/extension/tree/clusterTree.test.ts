@@ -44,7 +44,7 @@ describe('the tree of clusters', () => {
     const { row, rows } = treeOf({ sample: new SampleSource() }, settings);
     const [cluster] = await rows(await row('Sample cluster'));
     const newest = (await rows(cluster)).find(({ label }) => label.startsWith('hsm-'));
-    assert.match(newest?.item.description as string, /^Apr 17, \d\d:\d\d/);
+    assert.match(newest?.item.description as string, /^Apr 17, \d\d:\d\d UTC/);
   });
 
   it('shows an endpoint that an environment variable sets', async () => {
@@ -96,7 +96,7 @@ describe('the tree of clusters', () => {
     const [hsm, certificates, other] = shown as [Row, Row, Row];
     assert.deepEqual(
       shown.map(({ item }) => item.description),
-      ['Mar 12, 03:12', 'certificates', 'other stream', 'Apr 17, 2024', 'no events listed'],
+      ['Mar 12, 03:12 UTC', 'certificates', 'other stream', 'Apr 17, 2024 UTC', 'no events listed'],
     );
     assert.match(
       hsm.item.tooltip as string,

@@ -36,13 +36,11 @@ describe('a cluster whose older events have expired', () => {
   });
   afterEach(() => endpoint.stop());
 
-  const window = useWindow(() => ({
-    size: { width: 1280, height: 800 },
-    settings: {
-      'cloudhsm.showSample': false,
-      'cloudhsm.connections': [{ name: 'ours', region: 'us-east-1', endpoint: endpoint.url }],
-    },
-  }));
+  const settings = () => ({
+    'cloudhsm.showSample': false,
+    'cloudhsm.connections': [{ name: 'ours', region: 'us-east-1', endpoint: endpoint.url }],
+  });
+  const window = useWindow(() => ({ size: { width: 1280, height: 800 }, settings: settings() }));
   const explorer = new ExplorerPage(window);
   const lenses = (): Locator => window().page.locator('.codelens-decoration:visible');
   const emptyTable = (text: string | RegExp): Locator =>

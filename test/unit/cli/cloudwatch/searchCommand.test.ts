@@ -132,7 +132,9 @@ describe('the search command', () => {
   it('gives the time range if nothing was found', async () => {
     const { code, stderr } = await search('--user', 'nobody', ...range);
     assert.equal(code, 0);
-    assert.ok(stderr.startsWith(`${rangeNote}cloudhsm-logs: Nothing was found. --since searches`));
+    assert.ok(stderr.startsWith(`${rangeNote}cloudhsm-logs: Nothing was found.`));
+    // The range begins before the log's first event.
+    assert.doesNotMatch(stderr, /--since searches/);
   });
 
   it('finds the events of every given stream, merged in time order @slow', async () => {

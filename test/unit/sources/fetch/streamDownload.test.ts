@@ -102,6 +102,24 @@ describe('downloading a stream', () => {
     await assertFolderHolds('earlier');
   });
 
+  it('says that the events of an empty stream have expired only if it is older than the retention', async () => {
+    const settings = () => Promise.resolve({ retentionDays: 30, hasDeletionProtection: false });
+    source = Object.assign(new MemorySource([], 20), { settings });
+    const downloadAged = (days: number) => {
+      const listed = {
+        ...stream,
+        kind: 'hsm',
+        creationTime: Date.now() - days * 86_400_000,
+      } as const;
+      return downloadToFile(listed, file, { source, signal: new AbortController().signal });
+    };
+    await assert.rejects(downloadAged(3), { message: /the stream has no events\.$/ });
+    await assert.rejects(
+      downloadAged(60),
+      /has no events\. The log group keeps events for 30 days/,
+    );
+  });
+
   it('sends no request if the file cannot be written', async () => {
     file = path.join(folder.path, 'missing', 'hsm.log');
     await assert.rejects(download(), /not saved: it cannot be written \(ENOENT\)/);
