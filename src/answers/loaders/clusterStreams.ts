@@ -246,10 +246,10 @@ export class ClusterStreams {
       Infinity,
     );
     // A stream can have events in a time that was not read.
-    const isUnsure = firstMs === Infinity && this.unread(allTime, chosen).length > 0;
+    const isPartial = firstMs === Infinity && this.unread(allTime, chosen).length > 0;
     const { clock, source } = this.access;
     const nowMs = clock.nowMs() + (source().clockAhead ?? 0);
-    return { streams, range, firstMs: isUnsure ? range.to : firstMs, nowMs };
+    return { streams, range, firstMs, isPartial, nowMs };
   }
 
   /** Adds the events of a part, and records which times they cover. */

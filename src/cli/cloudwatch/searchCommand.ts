@@ -15,15 +15,13 @@ import { printNote, type Io } from '../io';
 import { formatEventProgress, Progress } from '../terminal/progress';
 import {
   type CommandResult,
-  type EventRequest,
   resolveEventRequest,
   streamsOption,
   runUntilInterrupted,
   warnOfWholeRead,
 } from './eventRequest';
 import { connectionOptions, retryReporter } from '../connection/connectionOptions';
-import { findAbsence, printAbsence } from '../connection/absenceNote';
-import type { Absence } from '../../sources/noLogs/absence';
+import { findAbsenceOfSearch, printAbsence } from '../connection/absenceNote';
 import { suggestDecode, validateOperand } from './operandAdvice';
 import { suggestCoveringSearch } from './pastedDates';
 import { fetchedOptions } from './eventPrinter';
@@ -125,7 +123,7 @@ export async function searchAndPrint(
     result.unread.length === 0 ? await findAbsenceOfSearch(request, firstMs, signal) : undefined;
   if (printer.count === 0 && result.unread.length === 0) {
     const sentence =
-      request.range.from > 0 && absence?.hasEarlier !== false
+      request.range.from > 0 && absence?.mayHaveEarlier !== false
         ? 'Nothing was found. --since searches further back; text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.'
         : 'Nothing was found. Text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.';
     printNote(io, l10n.t(sentence));
@@ -135,16 +133,6 @@ export async function searchAndPrint(
   const covering = suggestCoveringSearch(args, request.range, now);
   if (covering !== undefined) io.complain(`cloudhsm-logs: ${covering}\n`);
   return { isWhole: result.unread.length === 0, hasMatch: printer.count > 0 };
-}
-
-/** Like `findAbsence`, after a reading that has seen only its matches. */
-export function findAbsenceOfSearch(
-  { source, cluster, streams: names, range }: Omit<EventRequest, 'printer'>,
-  firstMs: number,
-  signal: AbortSignal,
-): Promise<Absence | undefined> {
-  const streams = names?.map((name) => ({ cluster, name }));
-  return findAbsence({ source, cluster, streams, range, firstMs, isPartial: true, signal });
 }
 
 /** What was not searched, and why. */

@@ -127,11 +127,12 @@ async function describeEmpty(
   const isPartial = last >= range.to;
   const read = { source, cluster, streams, range, firstMs: Infinity, isPartial, signal };
   const absence = isRetentionNamed ? undefined : await findAbsence(read);
-  // Without the retention, its sentence is the one about the last event.
-  const cause = absence?.namesRetention === false ? undefined : absence?.sentence;
+  // The last event has a sentence here, in the zone that was asked for.
+  const cause = absence?.cause === 'last event' ? undefined : absence?.sentence;
   if (isPartial)
     return joinSentences(l10n.t('There are no events before {0}.', format(range.to)), cause);
-  const hasExpired = isRetentionNamed || absence?.namesRetention !== undefined;
+  const hasExpired =
+    isRetentionNamed || absence?.cause === 'retention' || absence?.cause === 'last event';
   if (last > 0 && (hasExpired || last < range.from))
     return joinSentences(
       l10n.t('The last event was at {0}, and has expired.', format(last)),

@@ -16,9 +16,8 @@ import {
   runUntilInterrupted,
 } from './eventRequest';
 import { connectionOptions } from '../connection/connectionOptions';
-import { printAbsence } from '../connection/absenceNote';
+import { findAbsenceOfSearch, printAbsence } from '../connection/absenceNote';
 import type { Absence } from '../../sources/noLogs/absence';
-import { findAbsenceOfSearch } from './searchCommand';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, buildSearchQuery, validateFilters, filterOptions } from './searchOptions';
@@ -147,7 +146,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     },
     onBacklogEnd() {
       if (count !== undefined || printer.count > 0) return;
-      quietNote = describeQuiet(request, expiry?.sentence !== undefined).then((sentence) => {
+      quietNote = describeQuiet(request, expiry?.cause === 'retention').then((sentence) => {
         if (printer.count === 0 && !signal.aborted) printNote(io, sentence);
       });
     },

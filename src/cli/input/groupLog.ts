@@ -52,7 +52,7 @@ interface GroupOptions {
   /** Whether findings or an exit code depend on which events have expired. */
   readonly isJudged?: boolean | undefined;
   /** The period that was asked for, if a note is to say which of its events have expired. */
-  readonly explained?: MsRange | undefined;
+  readonly askedRange?: MsRange | undefined;
   readonly onFetched?: ((events: number) => void) | undefined;
 }
 
@@ -115,7 +115,7 @@ export function openGroupLog(
         fetched = group.fetched;
         const reading = { source, cluster: parseGroupOperand(name), streams, isPartial, signal };
         const explain = async (firstMs: number): Promise<void> => {
-          const { explained: range } = options;
+          const { askedRange: range } = options;
           if (range === undefined || group.fetched.unread.length > 0) return;
           const { sentence } = (await findAbsence({ ...reading, range, firstMs })) ?? {};
           if (sentence !== undefined) printNote(io, noteText({ file: name, sentence }));

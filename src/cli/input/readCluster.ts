@@ -82,7 +82,7 @@ export async function openOperands(
   const range = groups.length > 0 ? toMsRange(resolvePeriod(args, io).time) : allTime;
   const hasPeriod = range.from > allTime.from || range.to < allTime.to;
   const onFetched = couldCache ? cacheHint(io, hasPeriod ? 1 : manyEvents) : undefined;
-  const explained = notesExpiry ? range : undefined;
+  const askedRange = notesExpiry ? range : undefined;
   const logOf = (group: string): LogFile => {
     // The lines of a client log are numbered from the start of their stream.
     const isOfHsms = parseGroupOperand(group).name.startsWith('cluster-');
@@ -93,8 +93,8 @@ export async function openOperands(
       own,
       io,
       isPartial
-        ? { hasClients, explained, period: hasPeriod ? range : undefined, last }
-        : { hasClients, explained, onFetched, isJudged },
+        ? { hasClients, askedRange, period: hasPeriod ? range : undefined, last }
+        : { hasClients, askedRange, onFetched, isJudged },
     );
   };
   return [

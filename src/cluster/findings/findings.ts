@@ -86,10 +86,9 @@ export function* buildVerdict(
   findings = yield* applyFloors(findings, context);
   findings = yield* applyExceptions(dropRequested(findings), exceptionOf, context);
   // These depend on which findings are open.
-  const added = [
-    ...(yield* findBackgroundWork(findings, context)),
-    ...reportObservations(observed, rules.rules, context, findings),
-  ];
+  const background = yield* findBackgroundWork(findings, context);
+  const observations = reportObservations(observed, rules.rules, context, findings);
+  const added = [...background, ...observations];
   findings = [...findings, ...(yield* applyExceptions(added, exceptionOf, context))];
   findings = foldFailedAssumptions(
     findings,
@@ -114,10 +113,9 @@ export function* buildVerdict(
       : all.map((one) => new DescribedFinding(one));
   });
   const unchecked = listUntestedChecks(observed, rules.rules);
-  // A rule is listed once, and a check's reason is the more exact one.
-  const undecided = conditions.notTested.filter(
-    (one) => !unchecked.some(({ rule }) => rule === one.rule),
-  );
+  // A source check may have a finding or a more exact reason for a rule that the events could not decide.
+  const checked = new Set([...unchecked, ...observations].map(({ rule }) => rule));
+  const undecided = conditions.notTested.filter(({ rule }) => !checked.has(rule));
   const notTested = [...undecided, ...unchecked];
   const reviewed = reviews.map(({ incident }) => incident);
   return {

@@ -1,5 +1,6 @@
 /** Asks AWS why a reading found no events, or none at the start of its range. */
 import * as l10n from '@vscode/l10n';
+import { hourMs } from '../../log/time/units';
 import { HumanError } from '../humanError';
 import type { Cluster, KnownStream } from '../model/logGroup';
 import { listAllStreams, type LogSource, lookUpStream, readFirstPage } from '../model/logSource';
@@ -16,16 +17,17 @@ export interface AbsenceRequest extends Omit<StreamsRead, 'streams'> {
   readonly cluster: Cluster;
   /** By default all. Those that were not listed are looked up. */
   readonly streams?: readonly KnownStream[] | undefined;
-  /** Whether events before `firstMs` may have been skipped, as a search or a time range does. */
-  readonly isPartial?: boolean;
   /** Whether to say that a log's beginning has expired, although no start time was asked for. */
   readonly explainsStart?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface Absence extends Partial<Expiry> {
-  /** Whether there are events before the range. */
-  readonly hasEarlier: boolean;
+export interface Absence {
+  /** Undefined if nothing is known to have expired. */
+  readonly cause?: Expiry['cause'] | 'no streams';
+  readonly sentence?: string;
+  /** Whether an earlier start of the range could find more. */
+  readonly mayHaveEarlier: boolean;
 }
 
 /** A command waits no longer for what only explains its answer. */
@@ -47,16 +49,19 @@ export async function explainAbsence(request: AbsenceRequest): Promise<Absence |
   const oldest = { cluster, name: '', creationTime: 0 };
   if (source.settings === undefined || !isNeeded({ streams: [oldest], range, firstMs, nowMs }))
     return undefined;
-  return askBriefly(request.signal, async (signal) => {
+  return askBriefly(request.signal, async (signal): Promise<Absence | undefined> => {
     const streams = await listStreams(request, signal);
     if (streams.length === 0 && firstMs === Infinity)
-      return { sentence: describeNoStreams(), hasEarlier: false };
+      return { cause: 'no streams', sentence: describeNoStreams(), mayHaveEarlier: false };
     if (streams.some(({ creationTime }) => creationTime === undefined)) return undefined;
-    const read = { streams, range, nowMs, firstMs: await findFirstMs(request, streams, signal) };
-    const hasEarlier = read.firstMs < range.from;
-    if (!isNeeded(read)) return { hasEarlier };
+    const { isEveryAsked, ...first } = await findFirstEvent(request, streams, signal);
+    const read = { streams, range, nowMs, ...first };
+    const unexpired = { mayHaveEarlier: first.firstMs < range.from || !isEveryAsked };
+    if (!isNeeded(read)) return unexpired;
     const days = await readRetentionDays(source, cluster, signal);
-    return days === undefined ? undefined : { ...describeExpiry(read, days), hasEarlier };
+    if (days === undefined) return undefined;
+    const expiry = describeExpiry(read, days);
+    return expiry === undefined ? unexpired : { ...expiry, mayHaveEarlier: false };
   });
 }
 
@@ -95,26 +100,36 @@ function listStreams(
   signal: AbortSignal,
 ): Promise<readonly KnownStream[]> {
   if (streams === undefined) return listAllStreams(source, cluster, signal);
+  // Only a stream that was listed has a `kind`.
   return Promise.all(
     streams.map(async (one) => ('kind' in one ? one : lookUpStream(source, one, signal))),
   );
 }
 
-/** The time of the oldest event, or of any before the range. */
-async function findFirstMs(
-  { source, range, firstMs, isPartial }: AbsenceRequest,
+/** Asks some streams for their first event, until one is before the range. */
+async function findFirstEvent(
+  { source, range, firstMs: firstReadMs, isPartial }: AbsenceRequest,
   streams: readonly KnownStream[],
   signal: AbortSignal,
-): Promise<number> {
-  if (isPartial !== true) return firstMs;
+): Promise<Pick<StreamsRead, 'firstMs' | 'isPartial'> & { readonly isEveryAsked: boolean }> {
+  let firstMs = firstReadMs;
+  if (isPartial !== true) return { firstMs, isEveryAsked: true };
   const lastOf = (one: KnownStream): number => one.lastEventTime ?? one.creationTime ?? 0;
-  const recent = streams.toSorted((one, other) => lastOf(other) - lastOf(one));
-  let oldestMs = firstMs;
-  for (const stream of recent.slice(0, maxAskedStreams)) {
-    if (oldestMs < range.from) break;
+  let asked = 0;
+  for (const stream of streams.toSorted((one, other) => lastOf(other) - lastOf(one))) {
+    if (firstMs < range.from) break;
+    // The HSMs of a cluster often begin together, and one of them then stands for all.
+    if ((stream.creationTime ?? 0) > firstMs - hourMs) continue;
+    if (++asked > maxAskedStreams) return { firstMs, isEveryAsked: false };
     const options = { direction: 'newer', pageEvents: 1 } as const;
-    const [first] = await readFirstPage(source, stream, signal, options);
-    oldestMs = Math.min(oldestMs, first?.timestamp ?? Infinity);
+    const page = await readFirstPage(source, stream, signal, options).catch(ifHumanError);
+    // A search needs no permission to read a stream.
+    if (page === undefined) return { firstMs, isPartial: true, isEveryAsked: false };
+    firstMs = Math.min(firstMs, page[0]?.timestamp ?? Infinity);
   }
-  return oldestMs;
+  return { firstMs, isEveryAsked: true };
+}
+
+function ifHumanError(error: unknown): undefined {
+  if (!(error instanceof HumanError)) throw error;
 }

@@ -9,15 +9,17 @@ export interface StreamsRead {
   readonly streams: readonly KnownStream[];
   /** The time that was asked for. */
   readonly range: MsRange;
-  /** The oldest event that was read, from AWS or a cache and before any filter. Infinity if the streams have none. */
+  /** The oldest event that was read, from AWS or a cache and before any filter. Infinity if none was. */
   readonly firstMs: number;
+  /** Whether there may be events that were not read, as after a search. */
+  readonly isPartial?: boolean;
   readonly nowMs: number;
 }
 
 export interface Expiry {
   readonly sentence: string;
-  /** False if only an earlier, shorter retention explains it. */
-  readonly namesRetention: boolean;
+  /** What shows it. A last event that is listed but gone may have expired under an earlier, shorter retention. */
+  readonly cause: 'retention' | 'last event';
 }
 
 /** No retention is shorter. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
@@ -35,7 +37,7 @@ const minExpiredMs = hourMs;
  */
 export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry | undefined {
   const { firstMs, nowMs } = read;
-  const isEmpty = firstMs === Infinity;
+  const isEmpty = firstMs === Infinity && read.isPartial !== true;
   // If the streams have no events at all, their expiry also explains a range that lies after them.
   const from = isEmpty ? 0 : read.range.from;
   const streams = read.streams.filter(
@@ -47,7 +49,7 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   const isLastGone = isEmpty && lastMs > 0 && lastMs < nowMs - shortestRetentionDays * dayMs;
   if (isLastGone && lastMs >= keptFromMs) {
     const sentence = l10n.t('The last event was at {0}, and has expired.', formatMinute(lastMs));
-    return { sentence, namesRetention: false };
+    return { sentence, cause: 'last event' };
   }
   // A cache has older events, and CloudWatch takes days to delete those that are past the retention.
   const untilMs = Math.min(keptFromMs, firstMs);
@@ -58,7 +60,7 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
     retentionDays === 1
       ? 'The log group keeps events for 1 day, so those before {1} have expired.'
       : 'The log group keeps events for {0} days, so those before {1} have expired.';
-  return { sentence: l10n.t(sentence, retentionDays, formatMinute(untilMs)), namesRetention: true };
+  return { sentence: l10n.t(sentence, retentionDays, formatMinute(untilMs)), cause: 'retention' };
 }
 
 /** Whether any retention would give a sentence, so that it is worth asking AWS for it. */
@@ -70,8 +72,8 @@ export function mayHaveExpired(read: StreamsRead): boolean {
  * Whether a reading has no event in its range, or the range has a start. Other readings get no sentence: every log with
  * a retention lacks its beginning, and cron would mail that every night.
  */
-export function isWorthExplaining({ range, firstMs }: StreamsRead): boolean {
-  return firstMs >= range.to || range.from > 0;
+export function isWorthExplaining({ range, firstMs, isPartial }: StreamsRead): boolean {
+  return range.from > 0 || (firstMs >= range.to && isPartial !== true);
 }
 
 function formatMinute(timeMs: number): string {

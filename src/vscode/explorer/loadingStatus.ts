@@ -62,10 +62,12 @@ export function addLoadingStatus(
 /** Says that none of a tab's streams exists; undefined if one does. */
 function describeAbsentStreams(
   uri: vscode.Uri,
-  { streams: listed, unread = [] }: LoadedLogs,
+  { streams, logs, unread = [] }: LoadedLogs,
 ): string | undefined {
   // Files have no streams, and a cluster has none until they are listed.
-  if (listed === undefined || (listed.length === 0 && unread.length > 0)) return undefined;
+  if (streams === undefined || (streams.length === 0 && unread.length > 0)) return undefined;
+  // Live finds streams that the last list lacked.
+  const listed = [...streams, ...logs.map(({ origin }) => origin)];
   const names = parseStreamScope(uri)?.streams;
   if (names === undefined) return listed.length === 0 ? describeNoStreams() : undefined;
   if (names.some((name) => listed.includes(name))) return undefined;

@@ -192,7 +192,7 @@ function streamItem(
 /** The tree reads no events, so only the retention can show that some have expired. */
 function describeEnded({ stream, parent }: StreamNode, nowMs: number): string {
   const { retentionDays = Infinity } = parent.cluster;
-  const read = { streams: [stream], range: allTime, firstMs: nowMs, nowMs };
+  const read = { streams: [stream], range: allTime, firstMs: Infinity, isPartial: true, nowMs };
   const events =
     retentionDays === Infinity
       ? vscode.l10n.t('Its events stay.')

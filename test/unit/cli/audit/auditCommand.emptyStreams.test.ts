@@ -92,7 +92,8 @@ describe('the audit of an HSM whose stream has no events @slow', () => {
 
   it('reports it as silent after its last event has expired', async () => {
     seed();
-    const { code, silences, incidents } = await audit();
+    const { code, silences, incidents, untested } = await audit();
+    assert.deepEqual(untested, []);
     assert.deepEqual([code, silences, incidents[0]?.ongoing], [1, reported, true]);
     assert.deepEqual((await audit(['--since', '2d'])).silences, reported);
   });

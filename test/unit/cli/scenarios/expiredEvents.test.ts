@@ -90,6 +90,26 @@ describe('the note on expired events', () => {
     );
   });
 
+  it('looks past the streams of new HSMs for earlier events', async () => {
+    seedLives(endpoint, group, { a: [2, 0], b: [2, 0], c: [2, 0], d: [2, 0], e: [33, 2] });
+    // CloudWatch has not yet deleted the oldest events.
+    endpoint.store.group(group).retentionInDays = 30;
+    for (const since of ['3d', '32d']) {
+      const { stderr } = await run(['search', '--failed', '--since', since]);
+      assert.match(stderr, /--since searches further back/);
+      assert.doesNotMatch(stderr, /expired/);
+    }
+  });
+
+  it('names the retention to someone who may only search', async () => {
+    seed({ a: [60, 0] });
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    const { stderr } = await run(['search', '--failed', '--since', '50d']);
+    assert.match(stderr, expired);
+    assert.doesNotMatch(stderr, /further back/);
+    assert.doesNotMatch((await run(['search', '--failed'])).stderr, /expired/);
+  });
+
   it('says that a log group has no streams', async () => {
     endpoint.store.createGroup(group).retentionInDays = 30;
     for (const command of [['fetch'], ['decode'], ['search', '--failed']]) {

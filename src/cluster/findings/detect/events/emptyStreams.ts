@@ -1,5 +1,6 @@
 /** HSMs that are in service, but of which the log has nothing. Only AWS's lists of HSMs and streams reveal them. */
 import * as l10n from '@vscode/l10n';
+import { memoize } from '../../../../log/collections/maps';
 import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { dayUsecs } from '../../../../log/time/units';
@@ -48,28 +49,35 @@ export function* observeEmptyStreams(
     const reason = explainUntested(silences, streams.listFailure);
     return { rules, notTested: [{ rule: 'hsm-silent', reason }] };
   }
-  const { inService } = hsmList;
-  const running = silences.filter(({ hsm }) => inService.includes(hsm));
   // An HSM may have begun to log since the streams were listed.
-  const streamless = inService.filter(
+  const streamless = hsmList.inService.filter(
     (id) => streams.names?.has(id) === false && !record.hsms.some(({ name }) => name === id),
   );
-  const groups = () => running.map((one) => reportSilence(one, context.facts));
+  const groups = () => silences.map((one) => reportSilence(one, context.facts));
   return { rules, groups, notes: noteStreamless(streamless) };
 }
 
+/** Leaves out the HSMs that are known not to be in service. */
 function* findSilences(
   { empty, readAtUsecs }: GroupStreams,
   context: AuditContext,
 ): Steps<readonly Silence[]> {
-  const old = empty.filter(({ createdUsecs }) => readAtUsecs - createdUsecs > minStreamAgeUsecs);
+  const { hsmList, firstUsecs } = context.facts;
+  const old = empty.filter(
+    ({ hsm, createdUsecs }) =>
+      readAtUsecs - createdUsecs > minStreamAgeUsecs && hsmList?.inService.includes(hsm) !== false,
+  );
   if (old.length === 0) return [];
   // A cache or a file may have the last events of such an HSM, and its silence is then reported from those.
   const reported = (yield* context.shared(findHsmSilences)).filter(({ isOpen }) => isOpen);
+  // A cluster may have thousands of ended streams, and all have missed the same logins.
+  const countSince = memoize((fromUsecs: number) => ({
+    logins: countMissedLogins(fromUsecs, Infinity, context),
+  }));
   const silences: Silence[] = [];
   for (const stream of old) {
     if (reported.some(({ hsm }) => hsm === stream.hsm)) continue;
-    const logins = countMissedLogins(stream.emptyFromUsecs, Infinity, context);
+    const { logins } = countSince(Math.max(stream.emptyFromUsecs, firstUsecs - dayUsecs));
     if (logins !== undefined) silences.push({ ...stream, logins });
     yield;
   }
