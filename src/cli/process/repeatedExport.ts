@@ -1,5 +1,6 @@
 /** Tells whether an export of `decode` can be made again, by making it again. */
-import { csvColumns, csvHeader } from '../../log/export/csv';
+import { getOrAdd } from '../../log/collections/maps';
+import { csvColumns, csvHeader, senderColumns } from '../../log/export/csv';
 import type { CliCommand, CommandArgs } from '../command';
 import type { Io } from '../io';
 
@@ -10,12 +11,23 @@ const locations = {
   ndjson: /(,"source":)\{"file":"(?:[^"\\]|\\.)*"(?:,"(?:line|offset|length|record)":\d+)*\}/,
 } as const;
 
+/** Captures the time of a client's line, its number, and its length unless the log is compressed. */
+const clientLines = {
+  csv: new RegExp(
+    String.raw`^client,([^,]*),.*,(\d+),\d*,(\d*),,,(?:,{${senderColumns.length}})?\r\n`,
+    's',
+  ),
+  ndjson:
+    /^\{"v":1,"kind":"client",(?:"time":"([^"]*)")?.*"line":(\d+)(?:,"offset":\d+,"length":(\d+))?\}\}\n/s,
+} as const;
+
 /** How far an event may have moved, as when logs are merged in another order. It bounds the memory. */
 const maxWaitingLines = 100_000;
 
 /**
  * Tests whether `decode` prints every line of a CSV or NDJSON file for its operands, apart from the locations. So an edited
- * cell, a further column or an event that no log has any longer all count as a difference.
+ * cell, a further column or an event that no log has any longer all count as a difference. The exception is the wording of
+ * a client's line, which changes between releases.
  * @param io must not list the file itself
  */
 export async function repeatExport(
@@ -30,20 +42,19 @@ export async function repeatExport(
     const isCsv = first === csvHeader() || first === csvHeader(true);
     if (!isCsv && !/^\{"v":\d+,"kind":/.test(first)) return 'no-export';
     const format = isCsv ? 'csv' : 'ndjson';
-    // No line has a line break inside, so one without a location equals none that has one.
-    const withoutLocation = (line: string): string => line.replace(locations[format], '$1\n');
-    const waiting = new Set(isCsv ? [] : [withoutLocation(first)]);
+    const waiting = new WaitingLines(format);
+    if (!isCsv) waiting.add(first);
     const readAhead = async (): Promise<void> => {
       while (waiting.size < maxWaitingLines) {
         const { value } = await lines.next();
         if (value === undefined) return;
-        waiting.add(withoutLocation(value));
+        waiting.add(value);
       }
     };
     const printed = new LineCutter();
     await readAhead();
     // A client's lines have version 1 even with --who, and may come first.
-    const who = first === csvHeader(true) || [...waiting].some((one) => one.startsWith('{"v":2,'));
+    const who = first === csvHeader(true) || waiting.hasStart('{"v":2,');
     // A pipe can be read only once, and the events of a log group expire.
     const stored = operands.filter((one) => one !== '-' && io.identify?.(one)?.isPipe === false);
     await decode.run(
@@ -53,7 +64,7 @@ export async function repeatExport(
         complain: () => undefined,
         async write(text) {
           for (const line of printed.cut(text)) {
-            if (waiting.delete(withoutLocation(line))) await readAhead();
+            if (waiting.remove(line)) await readAhead();
           }
         },
       },
@@ -61,6 +72,61 @@ export async function repeatExport(
     return waiting.size === 0 ? 'repeated' : 'differs';
   } finally {
     await lines.return(undefined);
+  }
+}
+
+/** The lines of an earlier export that `decode` has not yet printed again. */
+class WaitingLines {
+  /** Each line without its location, and the id of a client's line. */
+  private readonly ids = new Map<string, string | undefined>();
+  /** One line of a log may have several rows. */
+  private readonly linesById = new Map<string, Set<string>>();
+
+  constructor(private readonly format: 'csv' | 'ndjson') {}
+
+  get size(): number {
+    return this.ids.size;
+  }
+
+  hasStart(start: string): boolean {
+    return [...this.ids.keys()].some((line) => line.startsWith(start));
+  }
+
+  add(exported: string): void {
+    const line = this.withoutLocation(exported);
+    if (this.ids.has(line)) return;
+    const [id] = this.listIds(exported);
+    this.ids.set(line, id);
+    if (id !== undefined) getOrAdd(this.linesById, id, () => new Set()).add(line);
+  }
+
+  /** Removes what a printed line repeats, and returns whether there was any. */
+  remove(printed: string): boolean {
+    const { size } = this;
+    this.delete(this.withoutLocation(printed));
+    // The earlier export may lack the time that a row has now.
+    for (const id of this.listIds(printed))
+      for (const line of this.linesById.get(id) ?? []) this.delete(line);
+    return this.size < size;
+  }
+
+  private delete(line: string): void {
+    const id = this.ids.get(line) ?? '';
+    const rows = this.linesById.get(id);
+    this.ids.delete(line);
+    rows?.delete(line);
+    if (rows?.size === 0) this.linesById.delete(id);
+  }
+
+  /** No line has a line break inside, so one without a location equals none that has one. */
+  private withoutLocation(line: string): string {
+    return line.replace(locations[this.format], '$1\n');
+  }
+
+  /** What identifies a client's line, best first: its number with its time, and its number with its length. */
+  private listIds(line: string): readonly string[] {
+    const [, time, number, length] = clientLines[this.format].exec(line) ?? [];
+    return [time, length].filter(Boolean).map((part) => `${number} ${part}`);
   }
 }
 

@@ -19,6 +19,7 @@ import { zipOf } from '../../../fixtures/archives';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { keyList, plainKey } from '../../../fixtures/listings';
 import { loginText } from '../../../fixtures/loginText';
+import { projectRoot } from '../../../host/projectPaths';
 import { skipOnWindows } from '../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
@@ -219,6 +220,54 @@ describe('--output', () => {
       for (const _run of [1, 2]) assert.equal((await decode('logs/all', '--format=csv')).code, 0);
       writeFileSync(pathOf('logs/a.log'), logins(1));
       assert.equal((await decode('logs/all')).code, 2);
+    });
+
+    for (const name of ['0.13.0.csv', '0.13.0.ndjson', '0.14.0.csv', '0.14.0.ndjson']) {
+      describe(`and a release wrote it as ${name} @slow`, () => {
+        const released = path.join(projectRoot, 'test/fixtures/released/clientExports');
+        const target = `logs/${name}`;
+        const edit = (file: string, from: RegExp, to: string): void =>
+          writeFileSync(pathOf(file), read(file).replace(from, to));
+        beforeEach(() => {
+          for (const file of [name, 'app.log', 'log4js.log', 'hsm-7wocy7bnuwy.log'])
+            cpSync(path.join(released, file), pathOf(`logs/${file}`));
+        });
+
+        it('is replaced, although its client lines have other words or no time', async () => {
+          assert.equal((await decode(target)).code, 0);
+          assert.match(read(target), /"message"+:"+Could not save the order"/);
+        });
+
+        for (const [change, file, from, to] of [
+          ['a log has lost its first line', 'logs/app.log', /.*\n/, ''],
+          ['a log has later lines of the same lengths', 'logs/app.log', /17724423/g, '17724523'],
+          [
+            'a row without a time has another line',
+            'logs/log4js.log',
+            /PIN_INCORRECT/,
+            'PIN_LOCKED',
+          ],
+          ['an audit event was edited', target, /app_user/, 'Sam'],
+        ] as const) {
+          it(`is kept if ${change}`, async () => {
+            edit(file, from, to);
+            const content = read(target);
+            assert.deepEqual([(await decode(target)).code, read(target)], [2, content]);
+          });
+        }
+      });
+    }
+
+    it('is replaced with --who if a client’s line had other words, or more rows @slow', async () => {
+      writeFileSync(pathOf('logs/app.log'), `${clientRecord({ message: 'Working' })}\n`);
+      await decode('logs/events.csv', '--format=csv', '--who');
+      const reword = (row: string): string =>
+        row.replace('Working', 'One') + row.replace('Working', 'Two');
+      writeFileSync(
+        pathOf('logs/events.csv'),
+        read('logs/events.csv').replace(/^client.*\r\n/m, reword),
+      );
+      assert.equal((await decode('logs/events.csv', '--who')).code, 0);
     });
 
     it('is written as a table each time, with any columns, if it lies in a folder that is read @slow', async () => {
