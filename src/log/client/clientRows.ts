@@ -24,8 +24,11 @@ export interface ClientRows {
   timeMs(row: number): number | undefined;
   /** As printed, but without colours and passwords. */
   text(row: number): string;
-  /** Like `text`, with the JSON record that it is from. For searches only. */
-  searchedText(row: number): string;
+  /**
+   * Like `text`, with the JSON record that it is from. For searches only.
+   * @param isForWord whether to leave out the names of members that are false, 0, null or empty
+   */
+  searchedText(row: number, isForWord?: boolean): string;
   /** A number for `isSameSource`. */
   source(row: number): number;
   /** In the file, from 1. */

@@ -24,6 +24,7 @@ import { clientOutcome } from './lineRoles';
 import type { ClientLine } from './lines/clientLine';
 import type { ClientRows } from './clientRows';
 import { explanationOf } from './lines/describeClientLine';
+import { withoutUnsetNames } from './lines/unsetMembers';
 import { anyDigit, type LinePattern } from './indexing/linePattern';
 import { toExactNumber } from '../text/exactNumber';
 import { usecsToMs } from '../time/units';
@@ -102,8 +103,8 @@ function buildKindTest(
       const contains = fragmentTest(word);
       const inText =
         hasWildcard(word) || hasApostrophe(word.text)
-          ? (row: number) => contains(log.searchedText(row))
-          : buildTextTest(log, word.text.toLowerCase(), (text) => text.toLowerCase());
+          ? (row: number) => contains(log.searchedText(row, true))
+          : buildTextTest(log, word.text, 'word');
       const wantsFailures = word.text.toLowerCase() === 'failed';
       return (sample) =>
         (wantsFailures && clientOutcome(sample) === 'failure') ||
@@ -172,7 +173,7 @@ function buildKindTest(
 function buildQuoteTest(log: ClientRows, wanted: TextCondition): KindMatch {
   // The words of a pasted line find it here.
   if (wanted.label !== undefined) return false;
-  const verbatim = (text: string) => buildTextTest(log, text, (same) => same);
+  const verbatim = (text: string) => buildTextTest(log, text, 'quoted');
   const [isExact, parts] = [verbatim(wanted.text), verbatimParts(wanted.text)];
   if (parts[0] === wanted.text) return isExact;
   const longest = parts
@@ -187,20 +188,25 @@ function buildQuoteTest(log: ClientRows, wanted: TextCondition): KindMatch {
 /** Reads a row's text only if its pattern cannot decide the match. */
 function buildTextTest(
   log: ClientRows,
-  wanted: string,
-  fold: (text: string) => string,
+  typed: string,
+  kind: 'word' | 'quoted',
 ): (row: number) => boolean {
+  const isWord = kind === 'word';
+  const fold = (text: string): string => (isWord ? text.toLowerCase() : text);
+  const wanted = fold(typed);
   const escaped = escapePattern(wanted.slice(0, 256));
   const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
-  const answerOf = memoize((pattern: LinePattern): boolean | 'open' => {
-    if (pattern.text === undefined) return 'open';
-    const text = fold(pattern.text);
-    return !wanted.includes(anyDigit) && (text.includes(wanted) || (possible.test(text) && 'open'));
+  const answerOf = memoize(({ text, searched = '' }: LinePattern): boolean | 'open' => {
+    if (text === undefined) return 'open';
+    if (wanted.includes(anyDigit)) return false;
+    const certain = isWord ? withoutUnsetNames(searched) : searched;
+    if (fold(`${text}\n${certain}`).includes(wanted)) return true;
+    return possible.test(fold(`${text}\n${searched}`)) && 'open';
   });
   return (row) => {
     const pattern = log.pattern(row);
     const answer = pattern === undefined ? 'open' : answerOf(pattern);
-    return answer === 'open' ? fold(log.searchedText(row)).includes(wanted) : answer;
+    return answer === 'open' ? fold(log.searchedText(row, isWord)).includes(wanted) : answer;
   };
 }
 

@@ -166,8 +166,8 @@ export class ClientPiece implements ClientRows {
     return this.texts.text(row, this.pattern(row));
   }
 
-  searchedText(row: number): string {
-    return this.texts.searchedText(row, this.pattern(row));
+  searchedText(row: number, isForWord?: boolean): string {
+    return this.texts.searchedText(row, this.pattern(row), isForWord);
   }
 
   source(row: number): number {

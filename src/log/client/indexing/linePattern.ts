@@ -32,8 +32,10 @@ export interface LinePattern {
   /** That line decoded; undefined for skipped lines, such as the header of a CSV file. */
   readonly sample: ClientLine | undefined;
   readonly varying: readonly VaryingByte[];
-  /** The searched text of its rows, with `anyDigit` for what varies; undefined for plain lines. */
+  /** The text of its rows, with `anyDigit` for what varies; undefined for plain lines. */
   readonly text: string | undefined;
+  /** Likewise the JSON record that is searched with them; empty if there is none. */
+  readonly searched?: string;
   /** Whether `text` is the whole line, with no wrapper or colours. */
   readonly isBare: boolean;
   /**
@@ -99,8 +101,10 @@ export function learnLinePattern(
   const found = findVaryingNumbers(bytes, record, decode, time, stamp?.printed.length ?? 0);
   if (found === undefined) return undefined;
   const [trial] = unwrapRecords(decodeLineBytes(withOtherDigits(bytes, found.varying)), layout);
-  const text = trial && maskVaryingDigits(searchedTextOf(record), searchedTextOf(trial));
-  if (text === undefined) return undefined;
+  if (trial === undefined) return undefined;
+  const text = maskVaryingDigits(record.text, trial.text);
+  const searched = maskVaryingDigits(record.searched ?? '', trial.searched ?? '');
+  if (text === undefined || searched === undefined) return undefined;
   const name = findSourceName(whole);
   const source =
     name === undefined ? name : { at: latin1.decode(bytes).indexOf(name), length: name.length };
@@ -110,6 +114,7 @@ export function learnLinePattern(
     bytes,
     sample: isRow ? { ...sample, isSample: true } : undefined,
     text,
+    searched,
     isBare: record.text === whole,
     time: time ?? (stamp && 'unread'),
     zoneMs: stamp && time ? zoneOf(stamp, time) : 0,
@@ -125,10 +130,6 @@ function findLearnableRecord(line: string, layout: JsonLayout): WrappedRecord | 
   if (record === undefined || other !== undefined || record.hasCopy === true) return undefined;
   if (maskRecordLine(record) !== record.text || mayContinue(line)) return undefined;
   return isContextual(record.text) || isLineFragment(line) ? undefined : record;
-}
-
-function searchedTextOf({ text, searched }: WrappedRecord): string {
-  return searched === undefined ? text : `${text}\n${searched}`;
 }
 
 /** Puts `anyDigit` where a trial line differs; undefined if the trial changes the length or looks like a secret. */

@@ -14,6 +14,7 @@ import {
 import { isLineFragment, joinLineFragments } from '../lines/lineFragments';
 import { inferLogClock, isNewestFirst, formatOnLogClock, type LogClock } from '../lines/lineTimes';
 import { hasCells, isCsvExport, isCsvStructure } from '../lines/tableRows';
+import { withoutUnsetNames } from '../lines/unsetMembers';
 import { isIndentedRecord, unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 import type { PieceBytes } from './pieceBytes';
 
@@ -117,14 +118,16 @@ export class ClientRowTexts {
   }
 
   /** The other members of a record are searched with its first line, and with each that reports a failure. */
-  searchedText(row: number, pattern?: { readonly isBare: boolean }): string {
+  searchedText(row: number, pattern?: { readonly isBare: boolean }, isForWord = false): string {
     const text = this.text(row, pattern);
     const searched = pattern?.isBare === true ? undefined : this.record(row).searched;
     if (searched === undefined) return text;
     const isFirst = this.records[(this.ranges.parts?.[row] ?? 0) - 1]?.searched !== searched;
     const isShort = searched.length < 1 << 16;
     const isLead = isFirst || (isShort && clientOutcome(this.line(row)) === 'failure');
-    return isLead ? `${text}\n${this.recordText(row)}` : text;
+    if (!isLead) return text;
+    const record = this.recordText(row) ?? '';
+    return `${text}\n${isForWord ? withoutUnsetNames(record) : record}`;
   }
 
   recordText(row: number): string | undefined {
