@@ -3,6 +3,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
 import { clientLogLines, containerLines } from '../fixtures/clientLines';
+import { requestRecords } from '../fixtures/requestRecords';
 import { printComparisons, type Comparison } from './comparisons';
 import { takeLines, writeLargeClientLog, type Lines } from './fixtures/clientLog';
 import { amount } from './measure';
@@ -59,6 +60,17 @@ function jsonLogs(name: string, lines: readonly string[]): Comparison[] {
   ];
 }
 
+/** An application's records with a bearer token in each, beside the same without one. */
+function requestLogs(folder: string): Comparison[] {
+  const write = (tokenCount: number): string => {
+    const file = path.join(folder, `requests-${tokenCount}-tokens.log`);
+    writeFileSync(file, take(requestRecords(tokenCount)).join(''));
+    return file;
+  };
+  const theirs = `cloudhsm-logs summary ${write(0)}`;
+  return [1, 200].map((tokenCount) => ({ ours: `summary ${write(tokenCount)}`, theirs }));
+}
+
 function smallerLogs(folder: string, lines: readonly string[]): Comparison[] {
   const write = (name: string, some: readonly string[]): string => {
     writeFileSync(path.join(folder, name), some.join(''));
@@ -108,6 +120,7 @@ runBench(() => {
         compressedLog(large),
         ...jsonLogs(path.join(folder, 'debug'), take(clientLogLines(1))),
         ...jsonLogs(path.join(folder, 'container'), take(containerLines(1))),
+        ...requestLogs(folder),
         ...smallerLogs(folder, take(clientLogLines(1))),
       ],
       folder,

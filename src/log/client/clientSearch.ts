@@ -194,20 +194,28 @@ function buildTextTest(
   const isWord = kind === 'word';
   const fold = (text: string): string => (isWord ? text.toLowerCase() : text);
   const wanted = fold(typed);
-  const escaped = escapePattern(wanted.slice(0, 256));
+  const escaped = escapePattern(withoutBlanks(wanted).slice(0, 256));
   const possible = new RegExp(escaped.replace(/[\da-f]/g, `[$&${anyDigit}]`));
-  const answerOf = memoize(({ text, searched = '' }: LinePattern): boolean | 'open' => {
+  const answerOf = memoize((pattern: LinePattern): boolean | 'open' => {
+    const { text, searched = '', hasSecret = false } = pattern;
     if (text === undefined) return 'open';
     if (wanted.includes(anyDigit)) return false;
-    const certain = isWord ? withoutUnsetNames(searched) : searched;
+    const readable = hasSecret ? '' : searched;
+    const certain = isWord ? withoutUnsetNames(readable) : readable;
     if (fold(`${text}\n${certain}`).includes(wanted)) return true;
-    return possible.test(fold(`${text}\n${searched}`)) && 'open';
+    const mayBeMask = hasSecret && wanted.includes('*');
+    return (mayBeMask || possible.test(withoutBlanks(fold(text + searched)))) && 'open';
   });
   return (row) => {
     const pattern = log.pattern(row);
     const answer = pattern === undefined ? 'open' : answerOf(pattern);
     return answer === 'open' ? fold(log.searchedText(row, isWord)).includes(wanted) : answer;
   };
+}
+
+/** Masking a record changes its blanks, so a pattern cannot rule a match out by them. */
+function withoutBlanks(text: string): string {
+  return text.replace(/\s+/g, '');
 }
 
 /** An address must match as a whole: 10.0.1.1 is not 10.0.1.10. */

@@ -1,5 +1,5 @@
-import { maskRecordLine } from '../../containers/json/recordSecrets';
-import { maskSecrets } from '../../text/secrets';
+import { maskRecord, maskRecordLine } from '../../containers/json/recordSecrets';
+import { mask } from '../../text/quotedSecrets';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine, decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { explanationOf, reportsFailure } from '../lines/describeClientLine';
@@ -9,6 +9,7 @@ import { findSourceName } from '../lines/lineSource';
 import { readLineStamp, type LineTimestamp } from '../lines/lineTimes';
 import { decodeLineBytes, type ClientFileForm } from './rowTexts';
 import type { JsonLayout } from '../lines/fileHead';
+import { levelNames } from '../lines/jsonRecord';
 import { isLineFragment } from '../lines/lineFragments';
 import { unwrapRecords, type WrappedRecord } from '../lines/wrappedRecords';
 
@@ -34,8 +35,10 @@ export interface LinePattern {
   readonly varying: readonly VaryingByte[];
   /** The text of its rows, with `anyDigit` for what varies; undefined for plain lines. */
   readonly text: string | undefined;
-  /** Likewise the JSON record that is searched with them; empty if there is none. */
+  /** Likewise the JSON record that is searched with them; empty if there is none. It is not masked. */
   readonly searched?: string;
+  /** Whether `searched` has a secret. It may then only rule a match out, or a search could confirm the secret. */
+  readonly hasSecret?: boolean;
   /** Whether `text` is the whole line, with no wrapper or colours. */
   readonly isBare: boolean;
   /**
@@ -61,8 +64,10 @@ export const maxPatternBytes = 2048;
  * particular value matters, which a trial would miss: escapes, addresses (two may be equal), and
  * names such as Hsm1, pkcs11 and p11.
  */
-const numbers =
-  /\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?:pkcs|PKCS#?)\d+|\b[pP]\d\d\b|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x|;[a-z]=)[\da-f]+\b)|(\d+)/g;
+const anyNumber = String.raw`\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?:pkcs|PKCS#?)\d+|\b[pP]\d\d\b|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x|;[a-z]=)[\da-f]+\b)|(\d+)`;
+/** A level that is a number always matters. In a trial, it would cost one more for each other number of its record. */
+const numberedLevel = String.raw`"(?:${levelNames})\\*" ?: ?\d\d?\b`;
+const numbers = new RegExp(`${numberedLevel}|${anyNumber}`, 'g');
 
 const latin1 = new TextDecoder('latin1');
 
@@ -71,7 +76,7 @@ const latin1 = new TextDecoder('latin1');
  * the same. So the fast path has no grammar of its own, and works in any wrapper.
  *
  * @param isRow false for a line that the reader skips
- * @returns undefined for a line that has to be decoded each time, such as one with a password
+ * @returns undefined for a line that has to be decoded each time, such as one that shows a password
  */
 export function learnLinePattern(
   line: Uint8Array,
@@ -101,7 +106,7 @@ export function learnLinePattern(
   const found = findVaryingNumbers(bytes, record, decode, time, stamp?.printed.length ?? 0);
   if (found === undefined) return undefined;
   const [trial] = unwrapRecords(decodeLineBytes(withOtherDigits(bytes, found.varying)), layout);
-  if (trial === undefined) return undefined;
+  if (trial === undefined || showsSecret(trial)) return undefined;
   const text = maskVaryingDigits(record.text, trial.text);
   const searched = maskVaryingDigits(record.searched ?? '', trial.searched ?? '');
   if (text === undefined || searched === undefined) return undefined;
@@ -115,6 +120,7 @@ export function learnLinePattern(
     sample: isRow ? { ...sample, isSample: true } : undefined,
     text,
     searched,
+    hasSecret: isRecordMasked(record) || isRecordMasked(trial),
     isBare: record.text === whole,
     time: time ?? (stamp && 'unread'),
     zoneMs: stamp && time ? zoneOf(stamp, time) : 0,
@@ -124,18 +130,25 @@ export function learnLinePattern(
   };
 }
 
-/** Returns a line's only record, unless it has a secret, depends on other lines, or has a copy whose digits may differ next time. */
+/** Returns a line's only record, unless it shows a secret, depends on other lines, or has a copy whose digits may differ next time. */
 function findLearnableRecord(line: string, layout: JsonLayout): WrappedRecord | undefined {
   const [record, other] = unwrapRecords(line, layout);
   if (record === undefined || other !== undefined || record.hasCopy === true) return undefined;
-  if (maskRecordLine(record) !== record.text || mayContinue(line)) return undefined;
+  if (showsSecret(record) || mayContinue(line)) return undefined;
   return isContextual(record.text) || isLineFragment(line) ? undefined : record;
 }
 
-/** Puts `anyDigit` where a trial line differs; undefined if the trial changes the length or looks like a secret. */
+function showsSecret(record: WrappedRecord): boolean {
+  return maskRecordLine(record) !== record.text;
+}
+
+function isRecordMasked({ searched }: WrappedRecord): boolean {
+  return searched !== undefined && maskRecord(searched, []).includes(mask);
+}
+
+/** Puts `anyDigit` where a trial line differs; undefined if the trial changes the length. */
 function maskVaryingDigits(text: string, changed: string): string | undefined {
   if (changed.length !== text.length || changed.includes(anyDigit)) return undefined;
-  if (maskSecrets(changed) !== changed) return undefined;
   return text.replace(/[\da-f]/g, (digit, at: number) =>
     changed[at] === digit ? digit : anyDigit,
   );

@@ -7,6 +7,7 @@ import { parseSearch } from '../../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../../src/log/search/searchTimes';
 import { clientRecord } from '../../../fixtures/clientLines';
 import { recordWrappings } from '../../../fixtures/recordWrappings';
+import { requestRecords } from '../../../fixtures/requestRecords';
 
 const lines = [
   clientRecord({ thread: 1, message: 'Incorrect authentication credentials' }),
@@ -80,5 +81,36 @@ describe('a search for the name of a JSON record’s member', () => {
       findRows(log, 'failed'),
       [...counts.keys()].filter((row) => counts[row] !== 0),
     );
+  });
+});
+
+describe('a search in records with a secret that share a pattern @slow', () => {
+  const records = requestRecords(1);
+  const requests = Array.from({ length: 400 }, () => `${records.next().value}\n`);
+  const token = /Bearer ([^"]+)/.exec(requests.join())?.[1] ?? '';
+  const nested = '{"level":30,"msg":"Ready","credentials":{"user":"Kvwxq"},"slot":1}\n';
+  let log: ClientLog;
+  before(() => (log = atOnce(indexClientLog(requests.join('') + nested.repeat(400)))));
+
+  it('reads most of them by their pattern', () => {
+    const matched = log.kinds.filter((_, row) => log.pattern(row)?.hasSecret === true);
+    assert.ok(matched.length > 500, String(matched.length));
+  });
+
+  it('never confirms the secret or a part of it', () => {
+    for (const part of [token, token.slice(0, 3), 'Kvwxq']) {
+      for (const search of [part, `"${part}"`, `${part}*`]) {
+        assert.deepEqual(findRows(log, search), [], search);
+        assert.equal(findRows(log, `-${search}`).length, 800, search);
+      }
+    }
+  });
+
+  it('finds what the masked record has', () => {
+    for (const text of ['/verify', 'completed', 'Bearer ****', '41,', 'slot']) {
+      const rows = [...log.kinds.keys()].filter((row) => log.searchedText(row).includes(text));
+      assert.ok(rows.length > 100, text);
+      assert.deepEqual(findRows(log, `"${text}"`), rows, text);
+    }
   });
 });
