@@ -5,11 +5,12 @@ import { clientOutcome } from '../../log/client/lineRoles';
 import { timeCell } from '../../log/client/lines/clientCsv';
 import { contextPrefix, memoizeByLine, type ClientLine } from '../../log/client/lines/clientLine';
 import { explanationOf, isErrorCode } from '../../log/client/lines/describeClientLine';
+import { shownLevel } from '../../log/client/lines/shownLevel';
 
 /** A client line's value for a column of the event table. */
 export function clientCell(line: ClientLine, column: EventColumn): string {
   if (column === 'time') return timeCell(line) ?? emptyCell;
-  if (column === 'outcome') return line.level?.toLowerCase() ?? toolOutcome(line);
+  if (column === 'outcome') return line.level?.toLowerCase() ?? outcomeCell(line);
   return messageCells(line)[column] ?? emptyCell;
 }
 
@@ -41,11 +42,11 @@ function textOf(line: ClientLine): string {
   return escapeCell(contextPrefix(line) + message.trim());
 }
 
-/** Client SDK 3 tools and libraries print no level. */
-function toolOutcome(line: ClientLine): string {
+/** For an application or a tool of Client SDK 3, whose level alone does not say that the client failed. */
+function outcomeCell(line: ClientLine): string {
   const outcome = clientOutcome(line);
   if (outcome === 'failure') return 'FAILED';
-  return outcome === 'success' ? 'ok' : emptyCell;
+  return shownLevel(line)?.toLowerCase() ?? (outcome === 'success' ? 'ok' : emptyCell);
 }
 
 const messageCells = memoizeByLine((line): Partial<Record<EventColumn, string>> => {

@@ -4,6 +4,7 @@ import { timeTerms } from '../../../log/search/searchText';
 import { formatTerm } from '../../../log/search/searchTerms';
 import { printable, printableLines } from '../../../log/text/printable';
 import { contextPrefix, type ClientLine } from '../../../log/client/lines/clientLine';
+import { shownLevel } from '../../../log/client/lines/shownLevel';
 import type { ClientLog } from '../../../log/client/clientLog';
 import { ClientMentions } from '../../../log/client/links/clientMentions';
 import { findHsmByAddress } from '../../../log/client/links/hsmAddress';
@@ -46,7 +47,11 @@ export function buildClientLine(
   const counted =
     repeated ?? (length > 1 ? { times: l10n.t('{0} lines', length), content: '' } : undefined);
   const message = length > 1 ? line.message.replace(exceptionPrefix, '') : line.message;
-  const what = describeClientMessage({ ...line, message }, log.text(row));
+  const isFailed = samples.some((one) => clientOutcome(one) === 'failure');
+  const what = [
+    ...(isFailed ? [] : describeRecordLevel(line)),
+    ...describeClientMessage({ ...line, message }, log.text(row)),
+  ];
   const who = printable(name.replace(/(?<=^|[\\/])cloudhsm[-_]/, ''), 128);
   const view: Omit<EventLineView, 'label'> = {
     kind: 'event',
@@ -61,13 +66,21 @@ export function buildClientLine(
       name: shortHsm(findHsmByAddress(address, hsms)?.id ?? address),
       title: printable(`${findHsmByAddress(address, hsms)?.id ?? ''} ${address}`.trim()),
     })),
-    isFailed: samples.some((one) => clientOutcome(one) === 'failure'),
+    isFailed,
     around: searchAround(time),
     fold,
   };
   const label = formatRowLabel(view, time, format);
   // Unlike an event's sentence, a message need not say that it is a failure.
   return { ...view, label: view.isFailed ? l10n.t('{0}, failure', label) : label };
+}
+
+/** The table has no column for the level of an application's record, so it begins the row. */
+function describeRecordLevel(line: ClientLine): RichText {
+  const level = line.level === undefined ? shownLevel(line) : undefined;
+  if (level === undefined) return [];
+  const isTrouble = ['WARN', 'ERROR', 'FATAL'].includes(level);
+  return [{ text: `${level} `, look: isTrouble ? 'strong' : 'quiet' }];
 }
 
 /** The lines of an error that has several, indented, for the table as text. */
@@ -116,11 +129,11 @@ export function buildClientDetails(
   const description = describeClientRow(log, row, undefined, links.length > 0);
   const { title, paragraphs = [], reference = [], page } = description ?? {};
   const source: RichText = page ? [{ text: ' ' }, { text: page.title, citation: page }] : [];
-  const { level, process, thread, module } = line;
+  const { process, thread, module } = line;
   const listed = [
     [l10n.t('When'), format.full(log.times[row] ?? NaN)],
     [l10n.t('Where'), l10n.t('{0}, line {1}', name, log.lineNumber(row))],
-    [l10n.t('Level'), level],
+    [l10n.t('Level'), shownLevel(line)],
     [l10n.t('Process'), process && l10n.t('{0}, thread {1}', process, thread ?? '?')],
     [l10n.t('Module'), module],
   ] as const;

@@ -4,6 +4,7 @@ import { jsonString } from '../../export/jsonText';
 import { formatHex } from '../../text/exactNumber';
 import type { ClientLine } from './clientLine';
 import { explanationOf, remedyOf } from './describeClientLine';
+import { shownLevel } from './shownLevel';
 
 /** The version of the format that `schemas/client-1.schema.json` describes. */
 const clientJsonVersion = 1;
@@ -25,7 +26,9 @@ export function formatClientTime(ms: number, printed: string | undefined): strin
 }
 
 /** The members from `level` to `thread`, each followed by a comma. A level has only capital letters. */
-export function formatHeaderMembers({ level, process, thread }: ClientLine): string {
+export function formatHeaderMembers(line: ClientLine): string {
+  const { process, thread } = line;
+  const level = shownLevel(line);
   return (
     (level === undefined ? '' : `"level":"${level}",`) +
     (process === undefined ? '' : `"process":${process},`) +
