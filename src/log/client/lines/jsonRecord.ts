@@ -92,6 +92,11 @@ const timeStart = new RegExp(`^(?:${timeValue})`);
 /** A word, one of pino's numbers, or syslog's number for notice, info or debug. */
 const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
 
+/** In lower case: `url`, `request_uri`, `httpmethod`, `statuscode`. */
+const requestPart =
+  /^(?:(?:original|raw|req|request|res|response|http)[._]?)?(?:ur[il]|path|method|headers|status(?:_?code)?)$/;
+const openTelemetryLevel = /^severity_?(?:text|number)$/;
+
 /** Parses a record, a document of records, or any part of either. */
 export function parseJsonRecord(json: string): JsonRecord {
   const textOf = ({ start, end }: JsonNode): string => json.slice(start, end);
@@ -138,8 +143,10 @@ export function parseJsonRecord(json: string): JsonRecord {
         const value = child.name === undefined ? (child.children[1] ?? child) : child;
         const inner = findRole(own.toLowerCase(), name, role);
         const isOwn = role === 'wrapper' || role === 'line' || own === 'stringValue';
+        const ownDepth = isOwn ? depth : depth + 1;
         if (role === 'error' && /^message$/i.test(own)) add(record, value, name, role, depth);
-        else add(record, value, own, inner, isOwn ? depth : depth + 1);
+        else if (isRequestBody(own, children)) addRequestBody(record, value, own, ownDepth);
+        else add(record, value, own, inner, ownDepth);
         // Where text is missing, the next field has run into this one.
         if (value !== child && child.children.length > 3)
           record.nested.push(read({ ...child, children: child.children.slice(2) }));
@@ -147,7 +154,23 @@ export function parseJsonRecord(json: string): JsonRecord {
     }
   }
 
+  /** Nothing in it is a message, but it may still have an error. */
+  function addRequestBody(record: JsonRecord, node: JsonNode, name: string, depth: number): void {
+    const first = record.members.length;
+    add(record, node, name, 'body', depth);
+    for (const one of record.members.slice(first))
+      if (isMessageRole(one.role)) one.role = undefined;
+  }
+
   return read(tree);
+}
+
+/** Whether a member is the body of a request or a response. That of OpenTelemetry is its message. */
+function isRequestBody(name: string, siblings: readonly JsonNode[]): boolean {
+  if (!/^body$/i.test(name)) return false;
+  const names = siblings.map((one) => one.name?.toLowerCase() ?? '');
+  if (names.some((one) => openTelemetryLevel.test(one))) return false;
+  return names.some((one) => requestPart.test(one) || roles.get(one) === 'error');
 }
 
 /** The role of a member, given the name and role of the object that has it. */
@@ -211,7 +234,11 @@ export function findRecordSource({ members }: JsonRecord): string | undefined {
 }
 
 export function isMessage({ role, isString, depth }: RecordMember): boolean {
-  return isString && depth === 0 && (role === 'line' || role === 'message' || role === 'body');
+  return isString && depth === 0 && isMessageRole(role);
+}
+
+function isMessageRole(role: MemberRole | undefined): boolean {
+  return role === 'line' || role === 'message' || role === 'body';
 }
 
 /** Its own message, which may be empty, or else one that a wrapper of an unknown name holds. */

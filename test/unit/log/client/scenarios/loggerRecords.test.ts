@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict';
+import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
+import { atOnce } from '../../../../../src/log/collections/slices';
+import { otherText, recordWrappings } from '../../../../fixtures/recordWrappings';
+
+const time = '2026-03-02T09:01:00.000Z';
+const timeMs = Date.parse(time);
+
+function read(text: string) {
+  const log = atOnce(indexClientLog(text));
+  const texts = Array.from(log.kinds, (_, row) => log.text(row));
+  return { log, texts: texts.filter((one) => one !== otherText) };
+}
+
+/** Asserts the rows of a record, and its number of failures, in every wrapping. */
+function assertRows(record: object, rows: readonly string[], failures = 0): void {
+  for (const [name, wrap] of Object.entries(recordWrappings)) {
+    const { log, texts } = read(wrap([{ timeMs, record }]));
+    assert.deepEqual([name, texts, log.failures.length], [name, rows, failures]);
+  }
+}
+
+describe('the body of a JSON record', () => {
+  const head = { time, level: 'info' };
+  const body = '{"card":"4111111111111111"}';
+
+  for (const beside of [
+    ...[{ url: '/pay' }, { path: '/pay' }, { request_uri: '/pay' }, { httpMethod: 'POST' }],
+    ...[{ headers: { accept: '*/*' } }, { status: 200 }, { statusCode: 200 }],
+  ]) {
+    it(`is no message beside ${JSON.stringify(beside)}`, () => {
+      assertRows({ ...head, ...beside, body }, ['(message not shown)']);
+    });
+  }
+
+  it('is no message beside an error, which is still a failure', () => {
+    const record = { time, level: 'error', body, error: 'CKR_DEVICE_ERROR' };
+    assertRows(record, ['CKR_DEVICE_ERROR'], 1);
+  });
+
+  it('gives no message of its own if a request has it as an object', () => {
+    const record = { ...head, url: '/chat', body: { message: 'Meet me at noon' } };
+    assertRows(record, ['(message not shown)']);
+  });
+
+  it('is shown beside a status if it is an error of the client', () => {
+    const failure = 'C_Sign failed: CKR_DEVICE_ERROR';
+    assertRows({ ...head, status: 500, body: failure }, [failure], 1);
+  });
+
+  it('is the message of OpenTelemetry, even if its attributes stand beside it', () => {
+    const record = { timestamp: time, body: 'request done' };
+    assertRows({ ...record, attributes: { url: '/pay', method: 'POST' } }, ['request done']);
+    assertRows({ ...record, severity_text: 'INFO', url: '/pay' }, ['request done']);
+  });
+});
