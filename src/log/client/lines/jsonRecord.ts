@@ -141,7 +141,7 @@ export function parseJsonRecord(json: string): JsonRecord {
       else if (own === undefined || (!isLeaf && id.test(own))) record.nested.push(read(child));
       else {
         const value = child.name === undefined ? (child.children[1] ?? child) : child;
-        const inner = findRole(own.toLowerCase(), name, role);
+        const inner = findRoleBeside(own, children) ?? findRole(own.toLowerCase(), name, role);
         const isOwn = role === 'wrapper' || role === 'line' || own === 'stringValue';
         const ownDepth = isOwn ? depth : depth + 1;
         if (role === 'error' && /^message$/i.test(own)) add(record, value, name, role, depth);
@@ -163,6 +163,13 @@ export function parseJsonRecord(json: string): JsonRecord {
   }
 
   return read(tree);
+}
+
+/** The role of a member whose name often means something else, and counts only beside another. */
+function findRoleBeside(name: string, siblings: readonly JsonNode[]): MemberRole | undefined {
+  // If a Python exception has no text, its type is all that Lambda reports.
+  const isEmptyError = (one: JsonNode) => one.name === 'errorMessage' && one.start === one.end;
+  return name === 'errorType' && siblings.some(isEmptyError) ? 'error' : undefined;
 }
 
 /** Whether a member is the body of a request or a response. That of OpenTelemetry is its message. */

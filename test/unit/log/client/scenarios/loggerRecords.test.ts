@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
+import { explanationOf } from '../../../../../src/log/client/lines/describeClientLine';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { otherText, recordWrappings } from '../../../../fixtures/recordWrappings';
 
@@ -52,5 +53,28 @@ describe('the body of a JSON record', () => {
     const record = { timestamp: time, body: 'request done' };
     assertRows({ ...record, attributes: { url: '/pay', method: 'POST' } }, ['request done']);
     assertRows({ ...record, severity_text: 'INFO', url: '/pay' }, ['request done']);
+  });
+});
+
+describe('the error of a Python function in Lambda', () => {
+  const error = { timestamp: time, log_level: 'ERROR', errorType: 'PinIncorrect' };
+  const stackTrace = [
+    '  File "/var/task/app.py", line 9, in handler\n    s = token.open(rw=True)\n',
+    '  File "pkcs11/_pkcs11.pyx", line 51, in pkcs11._pkcs11.assertRV\n',
+  ];
+
+  it('is its type if its message is empty, and gets a diagnosis', () => {
+    const record = { ...error, errorMessage: '', stackTrace };
+    assertRows(record, ['PinIncorrect'], 1);
+    const { log } = read(JSON.stringify(record));
+    assert.match(explanationOf(log.line(0))?.fact.meaning ?? '', /PIN is wrong/);
+  });
+
+  it('is no failure of the client if its type is unrelated', () => {
+    assertRows({ ...error, errorMessage: '', errorType: 'KeyError' }, ['KeyError']);
+  });
+
+  it('is its message if it has one', () => {
+    assertRows({ ...error, errorMessage: 'No order', errorType: 'KeyError' }, ['No order']);
   });
 });
