@@ -146,6 +146,7 @@ export function parseJsonRecord(json: string): JsonRecord {
         const ownDepth = isOwn ? depth : depth + 1;
         if (role === 'error' && /^message$/i.test(own)) add(record, value, name, role, depth);
         else if (isRequestBody(own, children)) addRequestBody(record, value, own, ownDepth);
+        else if (own === 'data' && isLog4js(children)) addArguments(record, value, ownDepth);
         else add(record, value, own, inner, ownDepth);
         // Where text is missing, the next field has run into this one.
         if (value !== child && child.children.length > 3)
@@ -162,14 +163,27 @@ export function parseJsonRecord(json: string): JsonRecord {
       if (isMessageRole(one.role)) one.role = undefined;
   }
 
+  /** log4js lists the arguments of a call, of which the first is the message. */
+  function addArguments(record: JsonRecord, node: JsonNode, depth: number): void {
+    const [first, ...others] = node.children;
+    const hasMessage = node.kind === 'array' && first?.kind === 'string';
+    if (hasMessage) add(record, first, 'data', 'message', depth);
+    add(record, hasMessage ? { ...node, children: others } : node, 'data', undefined, depth);
+  }
+
   return read(tree);
 }
 
 /** The role of a member whose name often means something else, and counts only beside another. */
 function findRoleBeside(name: string, siblings: readonly JsonNode[]): MemberRole | undefined {
+  if (name === 'startTime' && isLog4js(siblings)) return 'time';
   // If a Python exception has no text, its type is all that Lambda reports.
   const isEmptyError = (one: JsonNode) => one.name === 'errorMessage' && one.start === one.end;
   return name === 'errorType' && siblings.some(isEmptyError) ? 'error' : undefined;
+}
+
+function isLog4js(members: readonly JsonNode[]): boolean {
+  return members.some(({ name }) => name === 'categoryName');
 }
 
 /** Whether a member is the body of a request or a response. That of OpenTelemetry is its message. */

@@ -78,3 +78,45 @@ describe('the error of a Python function in Lambda', () => {
     assertRows({ ...error, errorMessage: 'No order', errorType: 'KeyError' }, ['No order']);
   });
 });
+
+describe('a record of log4js', () => {
+  const log4js = (levelStr: string, ...data: readonly unknown[]) => ({
+    startTime: time,
+    categoryName: 'signer',
+    data,
+    level: { level: 20_000, levelStr, colour: 'green' },
+  });
+
+  it('shows its first argument, and no other that is not the client’s', () => {
+    assertRows(log4js('INFO', 'Started'), ['Started']);
+    assertRows(log4js('INFO', 'Token', 'Kvwxq83'), ['Token']);
+    assertRows(log4js('INFO', 'Request', { cookie: 'sid=Kvwxq83' }, 7, 'Kvwxq83'), ['Request']);
+    assertRows(log4js('INFO', { cookie: 'sid=Kvwxq83' }, 'Kvwxq83'), ['(message not shown)']);
+  });
+
+  it('is one failure with the errors among its arguments', () => {
+    const error = 'Pkcs11Error: CKR_PIN_INCORRECT';
+    assertRows(log4js('ERROR', 'Login failed', error), [`Login failed - data: ${error}`], 1);
+    const { log } = read(JSON.stringify(log4js('ERROR', 'Login failed', { slot: 1 }, error)));
+    assert.deepEqual(
+      log.failures.map(({ count }) => count),
+      [1],
+    );
+  });
+
+  it('has its own time in a short and in a long log, even if an argument has another @slow', () => {
+    const records = [log4js('INFO', 'Started'), log4js('INFO', 'Due', { time: 1e12 })];
+    for (const copies of [1, 500]) {
+      const lines = records.map((record) => `${JSON.stringify(record)},\n`);
+      const { log } = read(lines.join('').repeat(copies));
+      assert.deepEqual([log.length, new Set(log.times)], [2 * copies, new Set([timeMs * 1000])]);
+    }
+  });
+
+  it('has no such message or time without its category', () => {
+    const { log, texts } = read(
+      JSON.stringify({ startTime: time, level: 'info', data: ['Kvwxq'] }),
+    );
+    assert.deepEqual([texts, log.times[0]], [['(message not shown)'], NaN]);
+  });
+});
