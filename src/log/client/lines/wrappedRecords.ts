@@ -61,6 +61,8 @@ const ownLevel =
   /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s\s|\t| at |Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
 /** Members of a container's runtime, of CloudWatch Logs and of the journal. */
 const shipperName = /"(?:log|ingestionTime|@ptr|__CURSOR)"/;
+/** Loguru puts its members beside a line with a header, as a shipper does. */
+const loguruMember = /"record" ?: *\{\s*"elapsed"/;
 const header =
   /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
 
@@ -183,7 +185,9 @@ function unwrapJson(record: JsonRecord): WrappedRecord[] {
     own = own.concat(nested.splice(0, isOneCall ? Infinity : 1).flat()).sort(byStart);
   if (own.length + nested.length === 0 && !isShipped) own = createPlaceholder(record, level);
   markFailure(record, own);
-  const hasLibrary = !isStored && library.test(record.text);
+  // A shipper's members say nothing about the text that it stores.
+  const isOnlyText = isStored && !loguruMember.test(record.text);
+  const hasLibrary = library.test(isOnlyText ? (main?.value ?? '') : record.text);
   for (const one of addOrigin(own, record)) {
     one.isSibling ||= one.start !== own[0]?.start;
     if (!isStored) one.searched = record.text;

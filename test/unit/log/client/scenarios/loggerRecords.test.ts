@@ -120,3 +120,32 @@ describe('a record of log4js', () => {
     assert.deepEqual([texts, log.times[0]], [['(message not shown)'], NaN]);
   });
 });
+
+describe('a traceback of Loguru', () => {
+  const library = '/opt/cloudhsm/lib/libcloudhsm_pkcs11.so';
+  const header = '2026-03-02 09:01:00.000 | ERROR    | __main__:main:39 - login failed';
+  const pin = "    └ 'crypto_user:PinS3cr3t91'";
+
+  for (const [where, text, extra] of [
+    ['another of its lines', `${header}\n    └ '${library}'\n${pin}\n`, {}],
+    ['another member', `${header}\n${pin}\n`, { library }],
+  ] as const) {
+    it(`has its PIN masked if ${where} names the library`, () => {
+      const record = {
+        text,
+        record: { elapsed: { seconds: 0.1 }, extra, message: 'login failed' },
+      };
+      for (const [name, wrap] of Object.entries(recordWrappings)) {
+        const { log, texts } = read(wrap([{ timeMs, record }]));
+        assert.match(texts.join('\n'), /'crypto_user:\*{4}/, name);
+        for (const row of log.kinds.keys())
+          assert.doesNotMatch(log.searchedText(row), /PinS3/, name);
+      }
+    });
+  }
+
+  it('is not masked for a library that only a shipper’s member names', () => {
+    const stored = { log: "mounted 'volume:readonly'", container_name: 'hsm1' };
+    assert.deepEqual(read(JSON.stringify(stored)).texts, [stored.log]);
+  });
+});
