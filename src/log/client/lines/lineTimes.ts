@@ -1,3 +1,4 @@
+import { unescapeJson } from '../../containers/json/jsonTree';
 import { parseAwsCliRow } from '../../containers/text/awsCliText';
 import { memoize } from '../../collections/maps';
 import { zoneHours } from '../../time/ambiguousTimes';
@@ -112,7 +113,8 @@ function parseEpochStamp(printed: string): LineTimestamp {
 }
 
 function parseIsoStamp(printed: string, logClock: LogClock): LineTimestamp {
-  const parts = isoForm.exec(printed)?.groups;
+  // .NET escapes the plus sign of a zone.
+  const parts = isoForm.exec(unescapeJson(printed))?.groups;
   return { printed, timeMs: parts === undefined ? NaN : timeOf(parts, logClock) };
 }
 

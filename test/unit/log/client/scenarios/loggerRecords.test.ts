@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import { explanationOf } from '../../../../../src/log/client/lines/describeClientLine';
 import { atOnce } from '../../../../../src/log/collections/slices';
+import { hourMs, msToUsecs } from '../../../../../src/log/time/units';
 import { otherText, recordWrappings } from '../../../../fixtures/recordWrappings';
+import { jsonLayouts } from '../../../../fixtures/shippedLogs';
 
 const time = '2026-03-02T09:01:00.000Z';
 const timeMs = Date.parse(time);
@@ -148,4 +150,21 @@ describe('a traceback of Loguru', () => {
     const stored = { log: "mounted 'volume:readonly'", container_name: 'hsm1' };
     assert.deepEqual(read(JSON.stringify(stored)).texts, [stored.log]);
   });
+});
+
+describe('a time of .NET, whose plus sign is escaped', () => {
+  for (const copies of [1, 1000]) {
+    it(`is read with its zone in ${copies} records, on lines and indented @slow`, () => {
+      const times = Array.from({ length: copies }, (_, row) => timeMs + 1001 * row);
+      const records = times.map((ms) => ({
+        Timestamp: new Date(ms + 2 * hourMs).toISOString().replace('Z', '0000+02:00'),
+        LogLevel: 'Information',
+        Message: 'Started',
+      }));
+      for (const layout of [jsonLayouts.lines, jsonLayouts.indented]) {
+        const { log } = read(layout(records).replaceAll('+', '\\u002B'));
+        assert.deepEqual([...log.times], times.map(msToUsecs));
+      }
+    });
+  }
 });
