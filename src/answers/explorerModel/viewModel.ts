@@ -311,5 +311,7 @@ export interface EventDetails {
   /** `Raw text, 79 of 79` */
   readonly rawTitle: string;
   readonly raw: readonly (readonly RawPart[])[];
+  /** The JSON records in `raw`, for a screen reader in focus mode. Empty or absent if there are none. */
+  readonly spokenRecords?: readonly string[];
   readonly actions?: readonly PageAction[];
 }

@@ -137,6 +137,7 @@ export function buildClientDetails(
     [l10n.t('Process'), process && l10n.t('{0}, thread {1}', process, thread ?? '?')],
     [l10n.t('Module'), module],
   ] as const;
+  const records = [...new Set(rows.flatMap((one) => log.recordText(one) ?? []))];
   return {
     id: clients.rows.idOf(position),
     title: title ? toPlainText(title) : printable(line.message.trim(), 160),
@@ -147,16 +148,20 @@ export function buildClientDetails(
       text ? { label, value: [{ text: printable(text, 1000) }] } : [],
     ),
     rawTitle: l10n.t('Raw text, passwords hidden'),
-    raw: printableLines(formatRawText(log, rows))
+    raw: printableLines(formatRawText(log, rows, records))
       .split('\n')
       .map((text) => [{ text, look: 'plain', field: description && 0 }]),
+    spokenRecords: records.map((record) => printableLines(record)),
   };
 }
 
 /** The lines of an error, and then the JSON records that they are from. Those alone would hide a stack trace in escapes. */
-function formatRawText(log: ClientLog, rows: readonly number[]): string {
-  const records = new Set(rows.flatMap((row) => log.recordText(row) ?? []));
-  if (rows.length === 1 && records.size === 1) return [...records].join();
+function formatRawText(
+  log: ClientLog,
+  rows: readonly number[],
+  records: readonly string[],
+): string {
+  if (rows.length === 1 && records.length === 1) return records.join();
   return [rows.map((row) => log.text(row)).join('\n'), ...records].join('\n\n');
 }
 

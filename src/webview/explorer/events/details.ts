@@ -3,7 +3,7 @@ import { hasChangedParts, element } from '../../rendering';
 import { iconButton } from '../icon';
 import type { ExplorerStrings } from '../messages';
 import { actionButton, renderParagraph } from '../richText';
-import { formatMeaning } from '../spokenStatus';
+import { formatMeaning, joinWithPauses } from '../spokenStatus';
 import { FieldHover, type FieldHoverHost } from './fieldHover';
 
 /** An HSM puts its colons in this column. A longer label moves only its own value. */
@@ -79,16 +79,22 @@ export class DetailsView {
       this.hover.reset(details.id);
     }
     this.text.setAttribute('aria-label', rawTitle);
-    this.text.setAttribute(
-      'aria-description',
-      `${formatMeaning(details, this.strings.inferredMark)} ${this.strings.rawTextHelp}`,
-    );
+    this.text.setAttribute('aria-description', this.describeText(details));
     this.header.replaceChildren(
       element('span', {}, rawTitle),
       ...actions.map((action) => actionButton(action, host)),
     );
     this.meaning.scrollTop = 0;
     if (hasFocus) this.focusText();
+  }
+
+  /** In focus mode, a screen reader speaks only this and the label. */
+  private describeText(details: EventDetails): string {
+    const { raw, spokenRecords = [] } = details;
+    const { inferredMark, rawTextHelp } = this.strings;
+    const hasFields = raw.flat().some(({ field }) => field !== undefined);
+    const help = hasFields ? rawTextHelp : '';
+    return joinWithPauses([formatMeaning(details, inferredMark), ...spokenRecords, help]);
   }
 
   focusText(): void {
