@@ -1,4 +1,5 @@
 import * as assert from 'node:assert/strict';
+import { hourMs } from '../../../src/log/time/units';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { auditLog, loginOf } from '../../extension/auditTexts';
 import { until } from '../../host/until';
@@ -186,8 +187,8 @@ describe('what a screen reader is told', () => {
     await at('.disclosure:has-text("12 times")').waitFor();
   });
 
-  it('draws a newer count a minute after the first that it held, and keeps the focus', async () => {
-    await focusLiveIncident('.disclosure');
+  /** Stops the timers of a minute, and lists their functions in `minutes` for the test to call. */
+  async function stopMinuteTimers(): Promise<void> {
     await at('body').evaluate(`{
       const [set, clear] = [setTimeout, clearTimeout];
       window.minutes = new Map();
@@ -198,6 +199,11 @@ describe('what a screen reader is told', () => {
       };
       window.clearTimeout = (id) => (minutes.delete(id), clear(id));
     }`);
+  }
+
+  it('draws a newer count a minute after the first that it held, and keeps the focus', async () => {
+    await focusLiveIncident('.disclosure');
+    await stopMinuteTimers();
     for (const total of [9, 11]) {
       await growIncident(1, total - 1);
       await until('an update is held', () => at('body').evaluate('minutes.size > 0'));
@@ -206,6 +212,40 @@ describe('what a screen reader is told', () => {
       await at('body').evaluate(`minutes.get(${timer})()`);
       await at(`.disclosure:focus:not(:has-text("${total - 2} times"))`).waitFor();
     }
+  });
+
+  it('leaves the focused incident in place while another changes, and its controls work', async () => {
+    const card = '.incident:has-text("app was refused 7")';
+    // The incident's story has the length of the log, which must not change with each event.
+    startMs -= 5 * hourMs;
+    sendLogins(1, {});
+    startMs += 5 * hourMs;
+    await focusLiveIncident('.disclosure');
+    await stopMinuteTimers();
+    await at('body').evaluate(`{
+      window.heading = document.activeElement;
+      window.focusCount = 0;
+      document.addEventListener('focusin', () => focusCount++);
+    }`);
+    const logEnd = at('.incident:has-text("could not be fully audited") time');
+    const before = await logEnd.textContent();
+    sendLogins(3, {}, 'other');
+    await until('the new end of the log is drawn', async () => {
+      await at('body').evaluate('[...minutes.values()].forEach((run) => run())');
+      return (await logEnd.textContent()) !== before;
+    });
+    const focus = await at('body').evaluate('[heading === document.activeElement, focusCount]');
+    assert.deepEqual(focus, [true, 0]);
+    for (const [key, isExpanded] of [
+      ['ArrowLeft', false],
+      ['ArrowRight', true],
+    ] as const) {
+      await press(key);
+      await at(`${card} .disclosure[aria-expanded=${isExpanded}]`).waitFor();
+    }
+    assert.equal(await at('body').evaluate('focusCount'), 0);
+    await at('section:has(.incident :focus) > header input').check();
+    assert.ok(await at(`${card} input`).isChecked());
   });
 
   for (const [name, control, keys] of [

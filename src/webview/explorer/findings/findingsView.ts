@@ -14,7 +14,8 @@ import { levelIcon, svgIcon } from '../icon';
 import style from './findings.css';
 import type { FindingsState, FromFindings, ToFindings } from './findingsMessages';
 import { hasGrown, shouldHoldUpdate } from './heldUpdate';
-import { renderIncidentCard } from './incidentCard';
+import { renderIncidentCard, updateChart, withoutChartValues } from './incidentCard';
+import { KeptElements, updateChildren } from './keptElements';
 import { renderSections } from './sections';
 import sectionsStyle from './sections.css';
 import { ReviewCheckboxes } from './reviewCheckboxes';
@@ -35,7 +36,9 @@ class FindingsView implements PageView<ToFindings> {
   private held: ToFindings | undefined;
   private holdTimer: ReturnType<typeof setTimeout> | undefined;
   private isGrowing = false;
-  private readonly checkboxes = new ReviewCheckboxes();
+  private readonly urgent = element('div', { class: 'urgent' });
+  private readonly kept = new KeptElements();
+  private readonly checkboxes = new ReviewCheckboxes(this.urgent);
   private revealed: string | undefined;
   /** The key of the last focused part, to restore the focus on coming back from the Events view. */
   private focusedKey: string | undefined;
@@ -137,16 +140,21 @@ class FindingsView implements PageView<ToFindings> {
     const notes = this.failure === undefined ? this.displayed.findings.notes : [this.failure];
     const context = this.createContext(this.displayed);
     const refocus = this.rememberFocus();
-    const first = [
+    this.kept.begin();
+    updateChildren(this.urgent, [
       element('div', { class: 'notices' }, ...notes.map((note) => this.renderNotice(note))),
       ...this.renderSmallPrint(context, this.displayed.findings),
       ...this.renderOpen(context, this.displayed.findings),
       ...(verdict === undefined ? [] : this.renderClosed(context, verdict)),
-    ];
-    this.root.replaceChildren(
-      element('div', { class: 'urgent' }, ...first),
+    ]);
+    updateChildren(this.root, [
+      this.urgent,
       element('div', { class: 'rest' }, ...(verdict ? renderSections(context, verdict) : [])),
-    );
+    ]);
+    for (const { id, chart } of verdict
+      ? [...verdict.incidents.items, ...verdict.reviewed.items]
+      : [])
+      if (chart !== undefined) updateChart(this.partOf(id), chart);
     refocus();
   }
 
@@ -161,8 +169,11 @@ class FindingsView implements PageView<ToFindings> {
       setExpanded: (key, isExpanded) => {
         const others = (this.state.toggled ?? []).filter(([one]) => one !== key);
         this.saveState({ toggled: [...others.slice(1 - maxToggled), [key, isExpanded]] });
-        // A slow click has toggled a heading that was replaced between press and release.
-        if (this.displayed !== displayed) this.draw();
+        if (this.displayed === displayed) return;
+        // A slow click may have toggled a heading that was replaced between press and release.
+        const heading = this.partOf(key)?.querySelector('.disclosure');
+        if (heading?.ariaExpanded !== String(isExpanded)) this.kept.clear();
+        this.draw();
       },
       isLengthened: (list) => this.state.lengths?.[list] !== undefined,
       setLength: (list, length) => {
@@ -221,13 +232,23 @@ class FindingsView implements PageView<ToFindings> {
       const own = all.filter((one) => one.group === group);
       const cards = own.map((one, rank) => {
         const isExpanded = group !== 'confirm' && (rank === 0 || this.wide.matches);
-        const card = renderIncidentCard(context, one, isExpanded);
+        const render = () => this.renderOpenCard(context, one, isExpanded);
+        const card = this.kept.keep(
+          `card ${one.id}`,
+          [withoutChartValues(one), isExpanded],
+          render,
+        );
         card.classList.toggle('isChosen', one.id === chosen);
-        if (one.isOfVerdict) card.prepend(this.checkboxes.createBox(one.headline, [one.id]));
         return card;
       });
-      const list = cards.length > 0 ? element('div', { class: 'cards' }, ...cards) : '';
-      return element('section', { class: group, 'aria-label': title }, header, note ?? '', list);
+      const list = this.kept.keep(`cards ${group}`, '', () => element('div', { class: 'cards' }));
+      const section = this.kept.keep(`section ${group}`, '', () =>
+        element('section', { class: group }),
+      );
+      section.ariaLabel = title;
+      updateChildren(list, cards);
+      updateChildren(section, [header, new Text(note ?? ''), ...(cards.length > 0 ? [list] : [])]);
+      return section;
     });
     return [
       ...sections,
@@ -235,6 +256,17 @@ class FindingsView implements PageView<ToFindings> {
       ...renderLengthLinks(context, 'failures', failures),
       this.checkboxes.bar,
     ];
+  }
+
+  private renderOpenCard(
+    context: RenderContext,
+    incident: IncidentView,
+    isExpanded: boolean,
+  ): HTMLElement {
+    const card = renderIncidentCard(context, incident, isExpanded);
+    if (incident.isOfVerdict)
+      card.prepend(this.checkboxes.createBox(incident.headline, [incident.id]));
+    return card;
   }
 
   /** Renders the all-clear message, if any, and the reviewed incidents. */
@@ -262,7 +294,10 @@ class FindingsView implements PageView<ToFindings> {
       ...renderLengthLinks(context, 'reviewed', reviewed),
     ];
     const options = { class: 'reviewed', isExpanded: false, heading: 'h2' } as const;
-    return [...none, renderDisclosure(context, 'reviewed', options, title, list)];
+    const render = () => renderDisclosure(context, 'reviewed', options, title, list);
+    const items = reviewed.items.map(withoutChartValues);
+    const content = [{ ...reviewed, items }, context.isLengthened('reviewed')];
+    return [...none, this.kept.keep('reviewed', content, render)];
   }
 
   /** Returns a function that focuses the same button after a redraw, or else the nearest heading. */

@@ -41,6 +41,16 @@ export function renderIncidentCard(
   return renderDisclosure(context, id, options, title, () => renderBody(context, incident));
 }
 
+/** What a card says. Its chart follows the end of the log, which is no news about the incident. */
+export function withoutChartValues(incident: IncidentView): object {
+  return { ...incident, chart: incident.chart?.title };
+}
+
+/** Draws the chart of a card again, and leaves the rest of it in place. */
+export function updateChart(card: HTMLElement | undefined, chart: IncidentChartView): void {
+  card?.querySelector('figure')?.replaceWith(renderFigure(chart));
+}
+
 function renderBody(context: RenderContext, incident: IncidentView): readonly Node[] {
   const { steps, chart, remarks, explanations } = incident;
   const explained = explanations.flatMap(({ label, content }) => [

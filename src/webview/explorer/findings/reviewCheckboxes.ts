@@ -10,12 +10,15 @@ export class ReviewCheckboxes {
   private listed: readonly IncidentView[] = [];
   /** The incidents that were ticked when their verdict was withdrawn, until the next one comes. */
   private held: readonly IncidentView[] = [];
-  /** The boxes in that order, each with the incidents that it stands for. */
-  private readonly boxes = new Map<HTMLInputElement, readonly string[]>();
+  /** The incidents that each box stands for. */
+  private readonly idsByBox = new WeakMap<HTMLInputElement, readonly string[]>();
   /** Where a Shift-click's range begins. */
   private anchor = '';
   readonly bar = element('div', { class: 'tickBar', 'data-key': 'ticks' });
   private context: RenderContext | undefined;
+
+  /** @param container has the boxes, some of which outlast a redraw */
+  constructor(private readonly container: HTMLElement) {}
 
   /**
    * Begins a redraw. So that nothing is reviewed unseen, an incident loses its tick if it is no longer listed, or has
@@ -27,7 +30,6 @@ export class ReviewCheckboxes {
     this.held = hasVerdict ? [] : held;
     this.context = context;
     this.listed = incidents;
-    this.boxes.clear();
     const sizes = new Set(held.map(formatSize));
     const unchanged = this.listed.filter((one) => sizes.has(formatSize(one))).map(({ id }) => id);
     this.set(unchanged, true);
@@ -36,8 +38,8 @@ export class ReviewCheckboxes {
   /** A box for one incident, or for all of a group. */
   createBox(label: string, ids: readonly string[]): HTMLElement {
     const box = element('input', { type: 'checkbox', 'aria-label': label });
-    this.boxes.set(box, ids);
-    this.show(box, ids);
+    this.idsByBox.set(box, ids);
+    this.show(box);
     box.addEventListener('click', ({ shiftKey }) => {
       const { listedIds } = this;
       const ends = [...ids, shiftKey ? this.anchor : ''].map((id) => listedIds.indexOf(id));
@@ -46,7 +48,7 @@ export class ReviewCheckboxes {
       this.set(listedIds.slice(Math.min(...known), Math.max(...known) + 1), box.checked);
     });
     takeKeys(box, (key) => {
-      const boxes = [...this.boxes.keys()];
+      const { boxes } = this;
       const step = { ArrowUp: -1, ArrowDown: 1 }[key];
       if (step !== undefined) boxes[boxes.indexOf(box) + step]?.focus();
       else if (key === 'Enter') this.send();
@@ -56,6 +58,11 @@ export class ReviewCheckboxes {
     return box;
   }
 
+  /** In the order of the page. */
+  private get boxes(): readonly HTMLInputElement[] {
+    return [...this.container.querySelectorAll('input')];
+  }
+
   private get listedIds(): readonly string[] {
     return this.listed.map(({ id }) => id);
   }
@@ -63,13 +70,14 @@ export class ReviewCheckboxes {
   private set(ids: readonly string[], isTicked: boolean): void {
     const isKept = (id: string): boolean => (ids.includes(id) ? isTicked : this.ticked.has(id));
     this.ticked = new Set(this.listedIds.filter(isKept));
-    for (const [box, own] of this.boxes) this.show(box, own);
+    for (const box of this.boxes) this.show(box);
     const label = fillPlaceholders(this.context?.strings.reviewTicked ?? '', this.ticked.size);
     const review = button(label, () => this.send(), { class: 'action primary' });
     this.bar.replaceChildren(this.ticked.size > 0 ? review : '');
   }
 
-  private show(box: HTMLInputElement, ids: readonly string[]): void {
+  private show(box: HTMLInputElement): void {
+    const ids = this.idsByBox.get(box) ?? [];
     box.checked = ids.every((id) => this.ticked.has(id));
     box.indeterminate = !box.checked && ids.some((id) => this.ticked.has(id));
   }
