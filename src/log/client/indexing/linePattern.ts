@@ -59,15 +59,35 @@ export interface LinePattern {
 export const anyDigit = '\0';
 export const maxPatternBytes = 2048;
 
-/**
- * Captures hexadecimal ids and decimal numbers. The earlier alternatives skip digits where one
- * particular value matters, which a trial would miss: escapes, addresses (two may be equal), and
- * names such as Hsm1, pkcs11 and p11.
- */
-const anyNumber = String.raw`\\u[\da-fA-F]{4}|IP: [\\"]+[^"]+|HSM \S+:(?=\d)|(?:pkcs|PKCS#?)\d+|\b[pP]\d\d\b|(?<=[A-Za-z])(?<!\b0x)\d(?!\d)|\d+x|(\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b|\b(?!\d+\b)[\da-f]{8,}\b|(?<=\b0x|;[a-z]=)[\da-f]+\b)|(\d+)`;
-/** A level that is a number always matters. In a trial, it would cost one more for each other number of its record. */
-const numberedLevel = String.raw`"(?:${levelNames})\\*" ?: ?\d\d?\b`;
-const numbers = new RegExp(`${numberedLevel}|${anyNumber}`, 'g');
+/** Digits that must not vary, mostly because one particular value matters, which a trial would miss. */
+const fixedDigits = [
+  // A level that is a number, as in "level":30. Trying it would cost a trial for each other number of its record.
+  String.raw`"(?:${levelNames})\\*" ?: ?\d\d?\b`,
+  // An escape: \u002B
+  String.raw`\\u[\da-fA-F]{4}`,
+  // Addresses, of which two may be equal: IP: "10.0.1.10", and HSM 10.0.1.10:2223
+  String.raw`IP: [\\"]+[^"]+`,
+  String.raw`HSM \S+:(?=\d)`,
+  // Names: pkcs11, p11 and Hsm1
+  String.raw`(?:pkcs|PKCS#?)\d+`,
+  String.raw`\b[pP]\d\d\b`,
+  String.raw`(?<=[A-Za-z])(?<!\b0x)\d(?!\d)`,
+  // The 0 of 0x1f
+  String.raw`\d+x`,
+];
+const hexadecimalIds = [
+  // A UUID
+  String.raw`\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b`,
+  // Eight digits or more, with a letter among them
+  String.raw`\b(?!\d+\b)[\da-f]{8,}\b`,
+  // After 0x, or in a cursor of the journal: ;i=1f
+  String.raw`(?<=\b0x|;[a-z]=)[\da-f]+\b`,
+];
+/** Skips the fixed digits, and captures a hexadecimal id or else a decimal number. */
+const numbers = new RegExp(
+  String.raw`${fixedDigits.join('|')}|(${hexadecimalIds.join('|')})|(\d+)`,
+  'g',
+);
 
 const latin1 = new TextDecoder('latin1');
 

@@ -56,9 +56,34 @@ const runtimePrefix =
   /^(?:[a-zA-Z]*[^\sa-zA-Z]\S*|(?![A-Z][a-z]+ )\S+ +\S*[:|])?$| std(?:out|err) F$/;
 const levelWord =
   /\b(?:TRACE|DEBUG|INFO|NOTICE|WARN(?:ING)?)\b|\blevel=|[ [](?:VRB|DBG|INF|WRN)\]|(?<!\S)(?:debug|info|warn)[:\t]|\[(?:debug|info|warn)\] +\S/;
+/** Up to two parts of a time, and a thread: `2026-03-02 09:00:00 [main] `. */
+const beforeLevel = String.raw`(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?`;
+const headerLevels = [
+  'DEBUG',
+  'INFO',
+  'ERROR',
+  'FATAL',
+  'SEVERE',
+  // nginx and Apache: [error], [ssl:emerg]
+  String.raw`(?<=\[)(?:\w+:)?(?:error|crit|emerg)`,
+];
+/** How the lines of a stack trace begin. */
+const traceStarts = [
+  String.raw`\s\s`,
+  String.raw`\t`,
+  ' at ',
+  'Caused by: ',
+  // java.io.IOException:
+  String.raw`[a-z][\w.$]+(?:Exception|Error):`,
+];
 /** A shipper's level may only stand for the output stream. It is ignored for a line with its own, and within a trace. */
-const ownLevel =
-  /^(?:\[?\d\S+ +){0,2}(?:\[\S+\] )?\[?(?:DEBUG|INFO|ERROR|FATAL|SEVERE|(?<=\[)(?:\w+:)?(?:error|crit|emerg))\b|\blevel=(?:error|ERROR)|^(?:\s\s|\t| at |Caused by: |[a-z][\w.$]+(?:Exception|Error):)/;
+const ownLevel = new RegExp(
+  [
+    String.raw`^${beforeLevel}\[?(?:${headerLevels.join('|')})\b`,
+    String.raw`\blevel=(?:error|ERROR)`,
+    `^(?:${traceStarts.join('|')})`,
+  ].join('|'),
+);
 /** Members of a container's runtime, of CloudWatch Logs and of the journal. */
 const shipperName = /"(?:log|ingestionTime|@ptr|__CURSOR)"/;
 /** Loguru puts its members beside a line with a header, as a shipper does. */
