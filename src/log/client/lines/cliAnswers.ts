@@ -18,6 +18,21 @@ const dataText = new RegExp(
   String.raw`${data}(?:"((?:[^"\\]|\\.)*)|\\"((?:(?!\\").)*)|'((?:[^'\\]|\\.)*))`,
 );
 
+/** Whether a line begins with an answer that has its code first, or with the `data` of one. */
+export function beginsWithAnswerData(line: string): boolean {
+  return /^\s*(?:\{\s*"error_code": ?\d+,\s*)?"data":/.test(line);
+}
+
+/** Whether a text begins as the CLI itself prints an answer: indented, and with its code first. */
+export function beginsWithPrintedAnswer(text: string): boolean {
+  return /^\{\s+"error_code" ?: ?\d+,\s+"data"/.test(text);
+}
+
+/** Whether JSON of any number of lines begins as an answer does, with its members in either order. */
+export function beginsWithAnswerInAnyOrder(json: string): boolean {
+  return /^\s*\{\s*(?:"data".*)?"error_code": ?\d/s.test(json);
+}
+
 export function hasErrorCode(line: string): boolean {
   return errorCode.test(line);
 }

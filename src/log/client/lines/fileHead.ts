@@ -1,4 +1,5 @@
 /** What the beginning of a file tells about its JSON. */
+import { beginsWithAnswerInAnyOrder } from './cliAnswers';
 import { levelNames, timeNames } from './jsonRecord';
 import { isCsvExport } from './tableRows';
 
@@ -54,5 +55,5 @@ function hasRecordLine(text: string): boolean {
 
 /** Among other text, indented JSON that is no record is read line by line, and so is an answer of the CloudHSM CLI. */
 export function isLogRecord(json: string): boolean {
-  return hasRecordLine(json) && !/^\s*\{\s*(?:"data".*)?"error_code": ?\d/s.test(json);
+  return hasRecordLine(json) && !beginsWithAnswerInAnyOrder(json);
 }

@@ -6,6 +6,7 @@ import * as l10n from '@vscode/l10n';
 import { countLines } from '../../text/countLines';
 import { announcesSecret, library } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
+import { beginsWithAnswerData, beginsWithPrintedAnswer } from './cliAnswers';
 import { findCopiedLines } from './copiedLines';
 import { isErrorText, mayReportError } from './errorForms';
 import { isLogRecord, type JsonLayout } from './fileHead';
@@ -143,7 +144,7 @@ function unwrapLine(line: string, isInDocument: boolean): readonly WrappedRecord
 
 /** An answer of the CloudHSM CLI, or its `data`, stays whole. It has no members but its code and its data. */
 function isAnswer(json: string, record: JsonRecord): boolean {
-  if (!/^\s*(?:\{\s*"error_code": ?\d+,\s*)?"data":/.test(json) || isDocument(record)) return false;
+  if (!beginsWithAnswerData(json) || isDocument(record)) return false;
   return record.members.filter(({ depth }) => depth === 0).length <= 2;
 }
 
@@ -251,7 +252,7 @@ function splitMessages(
   const members = messages.map(({ member, text }) => {
     const { start, value, role } = member;
     // JSON in another member may be a request, with its cookies, unless the CloudHSM CLI has answered with it.
-    const mayBeRequest = member !== main && /^\{(?!\s+"error_code" ?: ?\d+,\s+"data")/.test(text);
+    const mayBeRequest = member !== main && text.startsWith('{') && !beginsWithPrintedAnswer(text);
     const records = splitMessage(text, start, start + value.length, mayBeRequest);
     const [first] = records;
     if (first === undefined) return records;
