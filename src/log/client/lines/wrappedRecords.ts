@@ -89,6 +89,8 @@ const ownLevel = new RegExp(
 const shipperName = /"(?:log|ingestionTime|@ptr|__CURSOR)"/;
 /** Loguru puts its members beside a line with a header, as a shipper does. */
 const loguruMember = /"record" ?: *\{\s*"elapsed"/;
+/** Each member of a list is looked for in this much of a stored text. The limit keeps the time linear. */
+const maxComparedLength = 1 << 14;
 const header =
   /\d{4}-\d\d-\d\dT[\d:.+Z-]{9,24} +(?:[A-Z]{4,5} +\[\d{1,10}\] ThreadId\(|liquidSecurity [A-Z]{3}: )/g;
 
@@ -188,48 +190,108 @@ function splitMessage(
 }
 
 /** The lines of a record and of those within it, in the order of the text. */
-function unwrapJson(record: JsonRecord): WrappedRecord[] {
+function unwrapJson(record: JsonRecord): readonly WrappedRecord[] {
   const main = findMainMessage(record);
   const level = findRecordLevel(record);
   const isShipped = isShipperRecord(record);
-  const isStored = isShipped && (shipperName.test(record.text) || isForwarded(main));
-  let own = splitMessages(chooseMessages(record), main, level);
-  const isLogged = own.length > 0 || level !== undefined;
-  const isPart = (one: JsonRecord) =>
-    own.length > 0 && !(findMainMessage(one) && findRecordTime(one));
-  const nested = record.nested
-    .map((one) =>
-      isPart(one)
-        ? unwrapPart(one, isStored ? main?.value.slice(0, 1 << 14) : '')
-        : unwrapJson(one),
-    )
-    .filter((some) => some.length > 0);
-  // The first of a list of errors belongs to the message. Without a message, a list with a string in it is one call, as in log4js.
-  const isOneCall = own.length === 0 && record.nested.some((one) => one.members[0]?.name === '');
-  if (own.length === 0 && nested[0]?.[0] !== undefined) nested[0][0].level ??= level;
-  if (isLogged && nested.length > 0)
-    own = own.concat(nested.splice(0, isOneCall ? Infinity : 1).flat()).sort(byStart);
-  if (own.length + nested.length === 0 && !isShipped) own = createPlaceholder(record, level);
-  markFailure(record, own);
-  // A shipper's members say nothing about the text that it stores.
-  const isOnlyText = isStored && !loguruMember.test(record.text);
-  const hasLibrary = library.test(isOnlyText ? (main?.value ?? '') : record.text);
-  for (const one of addOrigin(own, record)) {
-    one.isSibling ||= one.start !== own[0]?.start;
-    if (!isStored) one.searched = record.text;
+  const storedText = isShipped ? findStoredText(record, main) : undefined;
+  const messages = splitMessages(chooseMessages(record), main, level);
+  const nested = unwrapNested(record, messages.length > 0, storedText);
+  const isLogged = messages.length > 0 || level !== undefined;
+  const { own, others } = isLogged
+    ? claimNested(record, messages, nested, level)
+    : { own: [], others: nested.flat() };
+  const needsPlaceholder = own.length + others.length === 0 && !isShipped;
+  const lines = needsPlaceholder ? createPlaceholder(record, level) : own;
+  markFailure(record, lines);
+  const hasLibrary = namesLibrary(record, storedText);
+  const labelled = labelOwnLines(lines, record, {
+    isSearched: storedText === undefined,
+    hasLibrary,
+  });
+  if (others.length === 0) return labelled;
+  const inherited = { isSearched: isLogged, hasLibrary: isLogged && hasLibrary };
+  return [...labelled, ...labelNestedLines(others, record, inherited)].sort(byStart);
+}
+
+/** The text that a shipper's record only stores, with its escapes; undefined if a logger may have written the record. */
+function findStoredText(record: JsonRecord, main: RecordMember | undefined): string | undefined {
+  return shipperName.test(record.text) || isForwarded(main) ? main?.value : undefined;
+}
+
+/** The lines of each nested record that has any. Beside a message, one without its own message and time is only a part. */
+function unwrapNested(
+  { nested }: JsonRecord,
+  hasMessage: boolean,
+  storedText = '',
+): readonly (readonly WrappedRecord[])[] {
+  const isPart = (one: JsonRecord) => hasMessage && !(findMainMessage(one) && findRecordTime(one));
+  const compared = storedText.slice(0, maxComparedLength);
+  return nested
+    .map((one) => (isPart(one) ? unwrapPart(one, compared) : unwrapJson(one)))
+    .filter((lines) => lines.length > 0);
+}
+
+/**
+ * Divides the lines of a logger's record into its own and the others. The first of a list of errors belongs to the message.
+ * Without a message, the first nested line gets the level, and a list with a string in it is one call, as in log4js.
+ */
+function claimNested(
+  record: JsonRecord,
+  messages: readonly WrappedRecord[],
+  nested: readonly (readonly WrappedRecord[])[],
+  level: string | undefined,
+): { readonly own: readonly WrappedRecord[]; readonly others: readonly WrappedRecord[] } {
+  const first = nested[0]?.[0];
+  if (first === undefined) return { own: messages, others: [] };
+  const hasMessage = messages.length > 0;
+  if (!hasMessage) first.level ??= level;
+  const isOneCall = !hasMessage && record.nested.some((one) => one.members[0]?.name === '');
+  const count = isOneCall ? nested.length : 1;
+  const own = [...messages, ...nested.slice(0, count).flat()].sort(byStart);
+  return { own, others: nested.slice(count).flat() };
+}
+
+/** Whether a record names a PKCS #11 library. A shipper's members say nothing about the text that it stores. */
+function namesLibrary({ text }: JsonRecord, storedText: string | undefined): boolean {
+  return library.test(storedText === undefined || loguruMember.test(text) ? text : storedText);
+}
+
+/** What a record passes on to lines, besides its time and its source. */
+interface RecordLabels {
+  /** Whether a search of the lines reads the whole record too. */
+  readonly isSearched: boolean;
+  readonly hasLibrary: boolean;
+}
+
+function labelOwnLines(
+  lines: readonly WrappedRecord[],
+  record: JsonRecord,
+  { isSearched, hasLibrary }: RecordLabels,
+): readonly WrappedRecord[] {
+  for (const one of lines) {
+    one.isSibling ||= one.start !== lines[0]?.start;
+    if (isSearched) one.searched = record.text;
     if (hasLibrary) one.isBesideLibrary = true;
   }
-  if (nested.length === 0) return own;
+  return addOrigin(lines, record);
+}
+
+/** The lines of a nested record keep what they have, and get the rest from the record around it. */
+function labelNestedLines(
+  lines: readonly WrappedRecord[],
+  record: JsonRecord,
+  { isSearched, hasLibrary }: RecordLabels,
+): readonly WrappedRecord[] {
   const time = findRecordTime(record);
   const source = findRecordSource(record);
-  for (const one of nested.flat()) {
+  for (const one of lines) {
     one.time ??= time;
     one.source ??= source;
-    if (isLogged) one.searched ??= record.text;
-    if (isLogged && hasLibrary) one.isBesideLibrary = true;
-    own.push(one);
+    if (isSearched) one.searched ??= record.text;
+    if (hasLibrary) one.isBesideLibrary = true;
   }
-  return own.sort(byStart);
+  return lines;
 }
 
 /** Of an element of a list in a logger's record, such as an exception or a frame, only the client's lines are shown. */
