@@ -1,14 +1,14 @@
 /** Tells whether an export of `decode` can be made again, by making it again. */
-import { getOrAdd } from '../../log/collections/maps';
+import { getOrAdd, groupBy } from '../../log/collections/maps';
 import { csvColumns, csvHeader, senderColumns } from '../../log/export/csv';
 import type { CliCommand, CommandArgs } from '../command';
 import type { Io } from '../io';
 
 const cell = '(?:(?:"[^"]*")+|[^",]+)';
-/** Where an event was read, which changes when a log is renamed or compressed. A download has none. */
+/** Where an event was read, which changes when a log is renamed or compressed. A download has none. The second group is the file. */
 const locations = {
-  csv: new RegExp(String.raw`^((?:${cell}?,){${csvColumns.indexOf('file')}})${cell}(?:,\d*){4},`),
-  ndjson: /(,"source":)\{"file":"(?:[^"\\]|\\.)*"(?:,"(?:line|offset|length|record)":\d+)*\}/,
+  csv: new RegExp(String.raw`^((?:${cell}?,){${csvColumns.indexOf('file')}})(${cell})(?:,\d*){4},`),
+  ndjson: /(,"source":)\{"file":"((?:[^"\\]|\\.)*)"(?:,"(?:line|offset|length|record)":\d+)*\}/,
 } as const;
 
 /** Captures the time of a client's line, its number, and its length unless the log is compressed. */
@@ -75,45 +75,64 @@ export async function repeatExport(
   }
 }
 
+/** Where a client's row was read. */
+interface RowOrigin {
+  readonly id: string;
+  readonly file: string;
+}
+
 /** The lines of an earlier export that `decode` has not yet printed again. */
 class WaitingLines {
-  /** Each line without its location, and the id of a client's line. */
-  private readonly ids = new Map<string, string | undefined>();
-  /** One line of a log may have several rows. */
+  /** Each line without its location, and the origin of a client's line. */
+  private readonly origins = new Map<string, RowOrigin | undefined>();
+  /** One line of a log may have several rows, and lines of several logs may have one id. */
   private readonly linesById = new Map<string, Set<string>>();
+  /** The file and the ids of the last printed line. */
+  private lastPrinted = '';
 
   constructor(private readonly format: 'csv' | 'ndjson') {}
 
   get size(): number {
-    return this.ids.size;
+    return this.origins.size;
   }
 
   hasStart(start: string): boolean {
-    return [...this.ids.keys()].some((line) => line.startsWith(start));
+    return [...this.origins.keys()].some((line) => line.startsWith(start));
   }
 
   add(exported: string): void {
     const line = this.withoutLocation(exported);
-    if (this.ids.has(line)) return;
-    const [id] = this.listIds(exported);
-    this.ids.set(line, id);
-    if (id !== undefined) getOrAdd(this.linesById, id, () => new Set()).add(line);
+    if (this.origins.has(line)) return;
+    const [origin] = this.listOrigins(exported);
+    this.origins.set(line, origin);
+    if (origin !== undefined) getOrAdd(this.linesById, origin.id, () => new Set()).add(line);
   }
 
   /** Removes what a printed line repeats, and returns whether there was any. */
   remove(printed: string): boolean {
     const { size } = this;
-    this.delete(this.withoutLocation(printed));
-    // The earlier export may lack the time that a row has now.
-    for (const id of this.listIds(printed))
-      for (const line of this.linesById.get(id) ?? []) this.delete(line);
+    const line = this.withoutLocation(printed);
+    const origins = this.listOrigins(printed);
+    const place = JSON.stringify(origins);
+    // Further rows of one line must not stand for the same line of a log that is gone.
+    if (place !== this.lastPrinted)
+      for (const { id, file } of origins) this.deleteRows(id, this.origins.get(line)?.file ?? file);
+    this.lastPrinted = place;
+    this.delete(line);
     return this.size < size;
   }
 
+  /** Deletes the rows of one log with this id: those of `file`, or else of the first, since a log may have been renamed. */
+  private deleteRows(id: string, file: string): void {
+    const byFile = groupBy(this.linesById.get(id) ?? [], (line) => this.origins.get(line)?.file);
+    const [first = []] = byFile.values();
+    for (const line of byFile.get(file) ?? first) this.delete(line);
+  }
+
   private delete(line: string): void {
-    const id = this.ids.get(line) ?? '';
+    const id = this.origins.get(line)?.id ?? '';
     const rows = this.linesById.get(id);
-    this.ids.delete(line);
+    this.origins.delete(line);
     rows?.delete(line);
     if (rows?.size === 0) this.linesById.delete(id);
   }
@@ -123,10 +142,15 @@ class WaitingLines {
     return line.replace(locations[this.format], '$1\n');
   }
 
-  /** What identifies a client's line, best first: its number with its time, and its number with its length. */
-  private listIds(line: string): readonly string[] {
+  /**
+   * What identifies a client's line, best first: its number with its time, and its number with its length. The earlier
+   * export may lack the time that a row has now.
+   */
+  private listOrigins(line: string): readonly RowOrigin[] {
     const [, time, number, length] = clientLines[this.format].exec(line) ?? [];
-    return [time, length].filter(Boolean).map((part) => `${number} ${part}`);
+    if (number === undefined) return [];
+    const file = locations[this.format].exec(line)?.[2] ?? '';
+    return [time, length].filter(Boolean).map((part) => ({ id: `${number} ${part}`, file }));
   }
 }
 

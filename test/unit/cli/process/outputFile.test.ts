@@ -7,6 +7,7 @@ import {
   readdirSync,
   readFileSync,
   renameSync,
+  rmSync,
   writeFileSync,
 } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -257,6 +258,17 @@ describe('--output', () => {
         }
       });
     }
+
+    for (const format of ['csv', 'ndjson'])
+      it(`is kept as ${format} if a log is gone whose line has the number and time of another’s @slow`, async () => {
+        const target = `logs/events.${format}`;
+        for (const name of ['one', 'two'])
+          writeFileSync(pathOf(`logs/${name}.log`), `${clientRecord({ message: name })}\n`);
+        await decode(target, '--format', format);
+        assert.equal((await decode(target)).code, 0);
+        rmSync(pathOf('logs/two.log'));
+        assert.equal((await decode(target)).code, 2);
+      });
 
     it('is replaced with --who if a client’s line had other words, or more rows @slow', async () => {
       writeFileSync(pathOf('logs/app.log'), `${clientRecord({ message: 'Working' })}\n`);
