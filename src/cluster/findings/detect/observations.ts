@@ -130,5 +130,7 @@ export function listUntestedChecks(
 
 /** Undefined if the rule is off, or if a team's rule, which has no method, has replaced it. */
 function observingRule(rules: readonly Rule[], id: string): Rule | undefined {
-  return rules.find((rule) => rule.id === id && rule.method !== undefined);
+  // The detector of a silence cannot see an HSM without events.
+  const method = id === 'hsm-silent' ? 'detector' : 'observation';
+  return rules.find((rule) => rule.id === id && rule.method === method);
 }
