@@ -66,6 +66,8 @@ export interface RecordMember {
   readonly isSecret: boolean;
   /** 0 for the record's own members. */
   readonly depth: number;
+  /** Whether it has the role of a message, but is the body of a request or a response, or is in one. */
+  isInRequest?: true;
   /** Caches `isClientText()`, which is slow. */
   isClientText?: boolean;
 }
@@ -95,6 +97,8 @@ const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
 /** In lower case: `url`, `request_uri`, `httpmethod`, `statuscode`. */
 const requestPart =
   /^(?:(?:original|raw|req|request|res|response|http)[._]?)?(?:ur[il]|path|method|headers|status(?:_?code)?)$/;
+/** The names in `findMeaningsBeside`. */
+const dependentName = /^(?:body|data|startTime|errorType)$/i;
 const openTelemetryLevel = /^severity_?(?:text|number)$/;
 
 /** Parses a record, a document of records, or any part of either. */
@@ -131,6 +135,7 @@ export function parseJsonRecord(json: string): JsonRecord {
       const isSecret = secrets.has(node);
       record.members.push({ name, role, value, start, isString, isListed, isSecret, depth });
     }
+    let meanings: MeaningsBeside | undefined;
     for (const child of children) {
       if (role === 'copies' && child.kind === 'array') continue;
       const isLeaf = child.children.length === 0;
@@ -141,13 +146,16 @@ export function parseJsonRecord(json: string): JsonRecord {
       else if (own === undefined || (!isLeaf && id.test(own))) record.nested.push(read(child));
       else {
         const value = child.name === undefined ? (child.children[1] ?? child) : child;
-        const inner = findRoleBeside(own, children) ?? findRole(own.toLowerCase(), name, role);
+        const lowerCase = own.toLowerCase();
+        const meaning = dependentName.test(own)
+          ? (meanings ??= findMeaningsBeside(children)).get(lowerCase === 'body' ? lowerCase : own)
+          : undefined;
         const isOwn = role === 'wrapper' || role === 'line' || own === 'stringValue';
         const ownDepth = isOwn ? depth : depth + 1;
         if (role === 'error' && /^message$/i.test(own)) add(record, value, name, role, depth);
-        else if (isRequestBody(own, children)) addRequestBody(record, value, own, ownDepth);
-        else if (own === 'data' && isLog4js(children)) addArguments(record, value, ownDepth);
-        else add(record, value, own, inner, ownDepth);
+        else if (meaning === 'request') addRequestBody(record, value, own, ownDepth);
+        else if (meaning === 'arguments') addArguments(record, value, ownDepth);
+        else add(record, value, own, meaning ?? findRole(lowerCase, name, role), ownDepth);
         // Where text is missing, the next field has run into this one.
         if (value !== child && child.children.length > 3)
           record.nested.push(read({ ...child, children: child.children.slice(2) }));
@@ -155,41 +163,47 @@ export function parseJsonRecord(json: string): JsonRecord {
     }
   }
 
-  /** Nothing in it is a message, but it may still have an error. */
+  /** Nothing in it is a message, but it may still have an error. An element with a time is a record that was fetched. */
   function addRequestBody(record: JsonRecord, node: JsonNode, name: string, depth: number): void {
-    const first = record.members.length;
-    add(record, node, name, 'body', depth);
-    for (const one of record.members.slice(first))
-      if (isMessageRole(one.role)) one.role = undefined;
+    const body: JsonRecord = { text: '', members: [], nested: [] };
+    add(body, node, name, 'body', depth);
+    const parts = body.nested.filter((one) => findRecordTime(one) === undefined);
+    for (const one of listMembers({ ...body, nested: parts }))
+      if (isMessageRole(one.role)) one.isInRequest = true;
+    for (const one of body.members) record.members.push(one);
+    for (const one of body.nested) record.nested.push(one);
   }
 
-  /** log4js lists the arguments of a call, of which the first is the message. */
+  /** log4js lists the arguments of a call, of which the first is the message. The others may say what failed. */
   function addArguments(record: JsonRecord, node: JsonNode, depth: number): void {
     const [first, ...others] = node.children;
-    const hasMessage = node.kind === 'array' && first?.kind === 'string';
-    if (hasMessage) add(record, first, 'data', 'message', depth);
-    add(record, hasMessage ? { ...node, children: others } : node, 'data', undefined, depth);
+    if (node.kind !== 'array' || first?.kind !== 'string')
+      return add(record, node, 'data', undefined, depth);
+    add(record, first, 'data', 'message', depth);
+    for (const one of others)
+      add(record, one, 'data', one.kind === 'string' ? 'message' : undefined, depth + 1, true);
   }
 
   return read(tree);
 }
 
-/** The role of a member whose name often means something else, and counts only beside another. */
-function findRoleBeside(name: string, siblings: readonly JsonNode[]): MemberRole | undefined {
-  if (name === 'startTime' && isLog4js(siblings)) return 'time';
+/** The meanings of the members of one object whose names often mean something else, and count only beside another. */
+type MeaningsBeside = ReadonlyMap<string, MemberRole | 'request' | 'arguments'>;
+
+function findMeaningsBeside(members: readonly JsonNode[]): MeaningsBeside {
+  const meanings = new Map<string, MemberRole | 'request' | 'arguments'>();
+  if (members.some(({ name }) => name === 'categoryName'))
+    meanings.set('startTime', 'time').set('data', 'arguments');
   // If a Python exception has no text, its type is all that Lambda reports.
-  const isEmptyError = (one: JsonNode) => one.name === 'errorMessage' && one.start === one.end;
-  return name === 'errorType' && siblings.some(isEmptyError) ? 'error' : undefined;
+  if (members.some(({ name, start, end }) => name === 'errorMessage' && start === end))
+    meanings.set('errorType', 'error');
+  if (isRequest(members)) meanings.set('body', 'request');
+  return meanings;
 }
 
-function isLog4js(members: readonly JsonNode[]): boolean {
-  return members.some(({ name }) => name === 'categoryName');
-}
-
-/** Whether a member is the body of a request or a response. That of OpenTelemetry is its message. */
-function isRequestBody(name: string, siblings: readonly JsonNode[]): boolean {
-  if (!/^body$/i.test(name)) return false;
-  const names = siblings.map((one) => one.name?.toLowerCase() ?? '');
+/** Whether an object is a request or a response. The body of OpenTelemetry's record is its message. */
+function isRequest(members: readonly JsonNode[]): boolean {
+  const names = members.map((one) => one.name?.toLowerCase() ?? '');
   if (names.some((one) => openTelemetryLevel.test(one))) return false;
   return names.some((one) => requestPart.test(one) || roles.get(one) === 'error');
 }
@@ -254,8 +268,8 @@ export function findRecordSource({ members }: JsonRecord): string | undefined {
     .sort((one, other) => rank(one) - rank(other))[0]?.value;
 }
 
-export function isMessage({ role, isString, depth }: RecordMember): boolean {
-  return isString && depth === 0 && isMessageRole(role);
+export function isMessage({ role, isString, depth, isInRequest }: RecordMember): boolean {
+  return isString && depth === 0 && isMessageRole(role) && isInRequest !== true;
 }
 
 function isMessageRole(role: MemberRole | undefined): boolean {
@@ -271,7 +285,8 @@ export function findMainMessage({ members }: JsonRecord): RecordMember | undefin
     own.find((one) => one.role !== 'body') ??
     own[0] ??
     members.find(
-      (one) => one.isString && !one.isSecret && (one.role === 'line' || one.role === 'message'),
+      ({ role, isString, isSecret, isInRequest }) =>
+        isString && !isSecret && !isInRequest && (role === 'line' || role === 'message'),
     )
   );
 }

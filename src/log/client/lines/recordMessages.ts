@@ -40,7 +40,9 @@ export function chooseMessages(record: JsonRecord): readonly RecordMessage[] {
     else if (isShown(member, main)) messages.push({ member, text: unescapeJson(value) });
     else if (isErrorWithName(member)) messages.push({ member, text: `"${name}": "${value}"` });
   }
-  return joinErrors(messages, main) ?? messages;
+  // A response's body that is shown stands in for the message.
+  const lead = main ?? messages.find(({ member }) => member.isInRequest)?.member;
+  return joinErrors(messages, lead) ?? messages;
 }
 
 function isShown(member: RecordMember, main: RecordMember | undefined): boolean {
@@ -50,8 +52,11 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
   if (member === main || isAboutClient(member)) return true;
   const isError = role === 'error' && !isListed && (name !== 'reason' || depth < 2);
   // Without a message, any member may say what happened.
-  if (main === undefined)
-    return isError || (role !== 'origin' && hsmInSentence.test(value)) || hasHeader(member);
+  if (main === undefined) {
+    // A response's body is often JSON, with its error in quotes.
+    const words = member.isInRequest ? value.replaceAll('\\"', ' ') : value;
+    return isError || (role !== 'origin' && hsmInSentence.test(words)) || hasHeader(member);
+  }
   if (isError) return !/^\{|\\n./.test(value);
   return !isListed && depth <= main.depth && (role === 'line' || name === 'msg');
 }

@@ -150,12 +150,17 @@ function isAnswer(json: string, record: JsonRecord): boolean {
   return record.members.filter(({ depth }) => depth === 0).length <= 2;
 }
 
-/** Whether JSON has a message, a time, a level or a line of the client, or holds such records. */
+/** Whether JSON has a message, a time, a level, a request's body or a line of the client, or holds such records. */
 function isRecord(record: JsonRecord): boolean {
-  if (findMainMessage(record) !== undefined || findTimeOrLevel(record) !== undefined) return true;
+  if ((findMainMessage(record) ?? findRecordSign(record)) !== undefined) return true;
   return (
     record.members.some((one) => !one.isListed && isClientText(one)) || record.nested.some(isRecord)
   );
+}
+
+/** What makes a record of JSON without a message. */
+function findRecordSign(record: JsonRecord): RecordMember | undefined {
+  return findTimeOrLevel(record) ?? record.members.find(({ isInRequest }) => isInRequest);
 }
 
 /** A single member, on a line of its own, is no record. */
@@ -337,7 +342,7 @@ function splitMessages(
 /** A record that shows nothing still needs a row, for a search to find it. */
 function createPlaceholder(record: JsonRecord, level: string | undefined): WrappedRecord[] {
   const main = findMainMessage(record);
-  const start = (main ?? findTimeOrLevel(record))?.start;
+  const start = (main ?? findRecordSign(record))?.start;
   const text = main === undefined ? l10n.t('(message not shown)') : l10n.t('(empty message)');
   return start === undefined ? [] : [{ text, level, start, end: start }];
 }

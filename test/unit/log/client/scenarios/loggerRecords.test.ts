@@ -46,6 +46,28 @@ describe('the body of a JSON record', () => {
     assertRows(record, ['(message not shown)']);
   });
 
+  it('keeps a request without a time or a level from being shown as text', () => {
+    const record = { path: '/sign', headers: { cookie: 'sid=Kvwxq83' }, body: 'hello' };
+    assert.deepEqual(read(JSON.stringify(record)).texts, ['(message not shown)']);
+    const failure = 'HSM connection failed';
+    for (const body of [failure, JSON.stringify({ error: failure, card: '4111' })]) {
+      const { log, texts } = read(JSON.stringify({ ...record, status: 500, body }));
+      assert.deepEqual([texts, log.failures.length], [[failure], 1]);
+    }
+  });
+
+  it('gives no message from a list in it, unless that has records with times', () => {
+    const listing = (element: object) =>
+      read(JSON.stringify({ ...head, url: '/chat', body: { items: [element] } })).texts;
+    assert.deepEqual(listing({ id: 1, text: 'Meet me at noon' }), ['(message not shown)']);
+    assert.deepEqual(listing({ time, message: 'Started' }), ['Started']);
+  });
+
+  it('is one row with the error beside it, if it names the HSM', () => {
+    const record = { time, level: 'error', body: 'HSM connection failed', error: 'Bad Gateway' };
+    assertRows(record, ['HSM connection failed - error: Bad Gateway'], 1);
+  });
+
   it('is shown beside a status if it is an error of the client', () => {
     const failure = 'C_Sign failed: CKR_DEVICE_ERROR';
     assertRows({ ...head, status: 500, body: failure }, [failure], 1);
@@ -104,6 +126,17 @@ describe('a record of log4js', () => {
       log.failures.map(({ count }) => count),
       [1],
     );
+  });
+
+  it('keeps the failure and the reason that a later argument has', () => {
+    const lost = 'HSM connection lost';
+    assertRows(log4js('WARN', 'Retrying', { error: lost }), [`Retrying - error: ${lost}`], 1);
+    assertRows(log4js('ERROR', 'Signing failed', lost), [`Signing failed - data: ${lost}`], 1);
+  });
+
+  it('has its own level, even if an argument has another', () => {
+    const { log } = read(JSON.stringify(log4js('INFO', 'Set the HSM’s log', { level: 'error' })));
+    assert.deepEqual([log.length, log.failures.length], [1, 0]);
   });
 
   it('has its own time in a short and in a long log, even if an argument has another @slow', () => {
