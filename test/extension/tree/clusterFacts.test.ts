@@ -91,8 +91,8 @@ describe('the tree with data from DescribeClusters', () => {
     assert.deepEqual(
       Object.fromEntries(shown.map(({ label, item }) => [label, item.description])),
       {
-        'hsm-live': 'Mar 1, 03:12 · us-east-1a',
-        'hsm-gone': 'ended · Mar 1, 03:12',
+        'hsm-live': 'Mar 1, 03:12 UTC · us-east-1a',
+        'hsm-gone': 'ended · Mar 1, 03:12 UTC',
         'hsm-new': 'no log stream yet',
       },
     );
@@ -141,7 +141,7 @@ describe('the tree with data from DescribeClusters', () => {
     const { prod, row, rows } = await openTree(nowMs);
     assert.deepEqual(
       (await rows(await row(id, prod))).slice(1).map(({ item }) => item.description),
-      ['Dec 31, 22:15', 'Mar 7, 01:15', 'Mar 6, 2026'],
+      ['Dec 31, 22:15 UTC', 'Mar 7, 01:15 UTC', 'Mar 6, 2026 UTC'],
     );
   });
 

@@ -65,8 +65,8 @@ describe('the tree of clusters in the window', () => {
     await window().expandTreeRow('prod');
     await waitForDescription(id, /^DEGRADED · expires after 30 days · 2 HSMs/);
     await window().expandTreeRow(id);
-    await waitForDescription('hsm-live', /^Mar 1, 2025 · us-east-1a$/);
-    await waitForDescription('hsm-gone', /^ended · Mar 1, 2025$/);
+    await waitForDescription('hsm-live', /^Mar 1, 2025 UTC · us-east-1a$/);
+    await waitForDescription('hsm-gone', /^ended · Mar 1, 2025 UTC$/);
     await waitForDescription('hsm-new', /^no log stream yet$/);
     await takePicture(window(), 'tree-facts');
   });

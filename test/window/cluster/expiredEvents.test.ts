@@ -122,7 +122,7 @@ describe('a cluster whose older events have expired', () => {
       .filter({ hasText: expired })
       .waitFor({ state: 'attached' });
     await takePicture(window(), 'expired-period');
-    await explorer.find('since:50d');
+    await explorer.search.fill('since:50d');
     await explorer.waitForCoverage('Older events have expired');
     await explorer.find('since:20d');
     await explorer.waitForCoverage('None missing');
