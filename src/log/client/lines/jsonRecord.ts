@@ -177,8 +177,10 @@ export function parseJsonRecord(json: string): JsonRecord {
   /** log4js lists the arguments of a call, of which the first is the message. The others may say what failed. */
   function addArguments(record: JsonRecord, node: JsonNode, depth: number): void {
     const [first, ...others] = node.children;
-    if (node.kind !== 'array' || first?.kind !== 'string')
-      return add(record, node, 'data', undefined, depth);
+    if (node.kind !== 'array' || first?.kind !== 'string') {
+      add(record, node, 'data', undefined, depth);
+      return;
+    }
     add(record, first, 'data', 'message', depth);
     for (const one of others)
       add(record, one, 'data', one.kind === 'string' ? 'message' : undefined, depth + 1, true);
