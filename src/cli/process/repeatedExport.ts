@@ -115,18 +115,21 @@ class WaitingLines {
     const origins = this.listOrigins(printed);
     const place = JSON.stringify(origins);
     // Further rows of one line must not stand for the same line of a log that is gone.
-    if (place !== this.lastPrinted)
-      for (const { id, file } of origins) this.deleteRows(id, this.origins.get(line)?.file ?? file);
+    if (place !== this.lastPrinted) this.deleteRows(origins, this.origins.get(line)?.file);
     this.lastPrinted = place;
     this.delete(line);
     return this.size < size;
   }
 
-  /** Deletes the rows of one log with this id: those of `file`, or else of the first, since a log may have been renamed. */
-  private deleteRows(id: string, file: string): void {
-    const byFile = groupBy(this.linesById.get(id) ?? [], (line) => this.origins.get(line)?.file);
+  /**
+   * Deletes the rows that one log had for a printed line: the log of the same name, or else any, since it may have been renamed.
+   * @param earlierFile that log's name in the export, if it is known
+   */
+  private deleteRows(printed: readonly RowOrigin[], earlierFile = printed[0]?.file): void {
+    const rows = printed.flatMap(({ id }) => [...(this.linesById.get(id) ?? [])]);
+    const byFile = groupBy(rows, (line) => this.origins.get(line)?.file);
     const [first = []] = byFile.values();
-    for (const line of byFile.get(file) ?? first) this.delete(line);
+    for (const line of byFile.get(earlierFile) ?? first) this.delete(line);
   }
 
   private delete(line: string): void {

@@ -170,6 +170,10 @@ export function mayReportError(printed: string | undefined): boolean {
   return printed === undefined || isErrorLevel(printed) || /^(?:W|40$)/i.test(printed);
 }
 
+/** The HSM as a word of a sentence, and not in a path or a host's name. */
+export const hsmInSentence =
+  /^(?=.* )(?:.* )?(?:(?:cloud)?hsms?|pkcs ?#?11|C_\w+ failed)[.,:]?(?: |$)/i;
+
 export function hasHsmName(text: string): boolean {
   return text.search(hsmName) >= 0;
 }

@@ -3,7 +3,7 @@ import { parseJsonTree, type JsonNode } from '../../containers/json/jsonTree';
 import { findSecretValues } from '../../containers/json/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
-import { isErrorLevel } from './errorForms';
+import { hsmInSentence, isErrorLevel } from './errorForms';
 import { looksLikeClientLog } from './looksLikeClientLog';
 
 /** The names that members of each role have, in upper or lower case. `a.b` also matches a member `b` within `a`. */
@@ -182,8 +182,10 @@ export function parseJsonRecord(json: string): JsonRecord {
       return;
     }
     add(record, first, 'data', 'message', depth);
-    for (const one of others)
-      add(record, one, 'data', one.kind === 'string' ? 'message' : undefined, depth + 1, true);
+    for (const one of others) {
+      const isReason = one.kind === 'string' && hsmInSentence.test(textOf(one));
+      add(record, one, 'data', isReason ? 'message' : undefined, depth + 1, true);
+    }
   }
 
   return read(tree);

@@ -2,7 +2,7 @@
 import { unescapeJson } from '../../containers/json/jsonTree';
 import { announcesSecret, maskSecrets } from '../../text/secrets';
 import { failedAnswer } from './cliAnswers';
-import { hasHsmName } from './errorForms';
+import { hasHsmName, hsmInSentence } from './errorForms';
 import { findMainMessage, isMessage, type JsonRecord, type RecordMember } from './jsonRecord';
 import { hasHeader, isErrorWithName, isFromClient } from './recordMembers';
 
@@ -14,7 +14,6 @@ export interface RecordMessage {
 
 /** Text to which nothing may be appended: JSON, several lines, or a record of the SDK. */
 const ownStructure = /^\{(?![\w@$])|[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
-const hsmInSentence = /^(?=.* )(?:.* )?(?:(?:cloud)?hsms?|pkcs ?#?11|C_\w+ failed)[.,:]?(?: |$)/i;
 /** More would not fit in a row, and each is compared with the whole message. */
 export const maxAppended = 8;
 
@@ -54,7 +53,8 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
   // Without a message, any member may say what happened.
   if (main === undefined) {
     // A response's body is often JSON, with its error in quotes.
-    const words = member.isInRequest ? value.replaceAll('\\"', ' ') : value;
+    const isJsonBody = member.isInRequest === true && depth === 0 && value.startsWith('{');
+    const words = isJsonBody ? value.replaceAll('\\"', ' ') : value;
     return isError || (role !== 'origin' && hsmInSentence.test(words)) || hasHeader(member);
   }
   if (isError) return !/^\{|\\n./.test(value);

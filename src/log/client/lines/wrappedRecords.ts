@@ -158,9 +158,9 @@ function isRecord(record: JsonRecord): boolean {
   );
 }
 
-/** What makes a record of JSON without a message. */
+/** What makes a record of JSON without a message. A body comes first, because earlier exports have its line. */
 function findRecordSign(record: JsonRecord): RecordMember | undefined {
-  return findTimeOrLevel(record) ?? record.members.find(({ isInRequest }) => isInRequest);
+  return record.members.find(({ isInRequest }) => isInRequest) ?? findTimeOrLevel(record);
 }
 
 /** A single member, on a line of its own, is no record. */

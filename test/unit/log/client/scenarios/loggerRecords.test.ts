@@ -56,6 +56,11 @@ describe('the body of a JSON record', () => {
     }
   });
 
+  it('is not shown for the HSM’s name in its quotes', () => {
+    for (const text of ['<login type="hsm">Kvwxq83</login>', '{"type":"hsm","text":"Kvwxq83"}'])
+      assertRows({ ...head, req: { method: 'POST', body: text } }, ['(message not shown)']);
+  });
+
   it('gives no message from a list in it, unless that has records with times', () => {
     const listing = (element: object) =>
       read(JSON.stringify({ ...head, url: '/chat', body: { items: [element] } })).texts;
@@ -114,6 +119,7 @@ describe('a record of log4js', () => {
   it('shows its first argument, and no other that is not the client’s', () => {
     assertRows(log4js('INFO', 'Started'), ['Started']);
     assertRows(log4js('INFO', 'Token', 'Kvwxq83'), ['Token']);
+    assertRows(log4js('INFO', 'Request', 'GET /hsm/keys sid=Kvwxq83'), ['Request']);
     assertRows(log4js('INFO', 'Request', { cookie: 'sid=Kvwxq83' }, 7, 'Kvwxq83'), ['Request']);
     assertRows(log4js('INFO', { cookie: 'sid=Kvwxq83' }, 'Kvwxq83'), ['(message not shown)']);
   });
