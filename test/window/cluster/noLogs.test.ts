@@ -39,7 +39,7 @@ describe('a cluster without streams', () => {
 
   for (const [cluster, lack, sentence] of [
     ['cluster-new', 'log group', /cluster-new has no HSM/],
-    ['cluster-empty', 'stream', /has no logs|No audit events found/],
+    ['cluster-empty', 'stream', /has no logs|has no log streams/],
   ] as const) {
     it(`is explained alike in the tree, Health, the explorer and the report if it has no ${lack}`, async () => {
       await window().showSideBar('CloudHSM');

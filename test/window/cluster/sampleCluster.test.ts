@@ -41,7 +41,7 @@ describe('the sample cluster in the window', () => {
     assert.equal(streams.length, 4);
     const hsms = streams.filter(({ label }) => label.startsWith('hsm-'));
     for (const { description } of hsms)
-      assert.match(description, /^(ended · )?\w{3} \d+, [\d:]{4,5}( · [\w-]+)?$/);
+      assert.match(description, /^(ended · )?\w{3} \d+, [\d:]{4,5} UTC( · [\w-]+)?$/);
     const certificates = streams.filter(({ description }) => description === 'certificates');
     assert.deepEqual(
       certificates.map(({ label }) => label),
