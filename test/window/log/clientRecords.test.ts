@@ -69,7 +69,7 @@ describe('a log of pino', () => {
     const [first] = seen;
     assert.deepEqual(seen, [first, first, first]);
     assert.match(first!.problems.join('\n'), /^.*DEVICE_ERROR\n.*PIN_INCORRECT\n.*a password.*$/);
-    assert.match(first!.rows.join('\n'), /^order accepted$/m);
+    assert.match(first!.rows.join('\n'), /^INFO order accepted$/m);
     assert.doesNotMatch(JSON.stringify(seen), /Qm7xT2|hunter22/);
   });
 
