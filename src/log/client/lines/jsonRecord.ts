@@ -97,6 +97,8 @@ const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
 /** In lower case: `url`, `request_uri`, `httpmethod`, `statuscode`. */
 const requestPart =
   /^(?:(?:original|raw|req|request|res|response|http)[._]?)?(?:ur[il]|path|method|headers|status(?:_?code)?)$/;
+/** pino's serializers put those parts into an object of their own. */
+const requestName = /^(?:req|request|res|response)$/i;
 /** The names in `findMeaningsBeside`. */
 const dependentName = /^(?:body|data|startTime|errorType)$/i;
 const openTelemetryLevel = /^severity_?(?:text|number)$/;
@@ -170,8 +172,7 @@ export function parseJsonRecord(json: string): JsonRecord {
     const parts = body.nested.filter((one) => findRecordTime(one) === undefined);
     for (const one of listMembers({ ...body, nested: parts }))
       if (isMessageRole(one.role)) one.isInRequest = true;
-    for (const one of body.members) record.members.push(one);
-    for (const one of body.nested) record.nested.push(one);
+    appendRecord(record, body);
   }
 
   /** log4js lists the arguments of a call, of which the first is the message. The others may say what failed. */
@@ -182,13 +183,19 @@ export function parseJsonRecord(json: string): JsonRecord {
       return;
     }
     add(record, first, 'data', 'message', depth);
-    for (const one of others) {
-      const isReason = one.kind === 'string' && hsmInSentence.test(textOf(one));
-      add(record, one, 'data', isReason ? 'message' : undefined, depth + 1, true);
-    }
+    const rest: JsonRecord = { text: '', members: [], nested: [] };
+    for (const one of others) add(rest, one, 'data', undefined, depth + 1, true);
+    for (const one of listMembers(rest))
+      if (one.isString && hsmInSentence.test(one.value)) one.role ??= 'message';
+    appendRecord(record, rest);
   }
 
   return read(tree);
+}
+
+function appendRecord(record: JsonRecord, { members, nested }: JsonRecord): void {
+  for (const one of members) record.members.push(one);
+  for (const one of nested) record.nested.push(one);
 }
 
 /** The meanings of the members of one object whose names often mean something else, and count only beside another. */
@@ -207,9 +214,17 @@ function findMeaningsBeside(members: readonly JsonNode[]): MeaningsBeside {
 
 /** Whether an object is a request or a response. The body of OpenTelemetry's record is its message. */
 function isRequest(members: readonly JsonNode[]): boolean {
-  const names = members.map((one) => one.name?.toLowerCase() ?? '');
+  const names = listNames(members);
   if (names.some((one) => openTelemetryLevel.test(one))) return false;
-  return names.some((one) => requestPart.test(one) || roles.get(one) === 'error');
+  const requests = members.filter(({ name = '' }) => requestName.test(name));
+  return (
+    names.some((one) => requestPart.test(one) || roles.get(one) === 'error') ||
+    requests.some(({ children }) => listNames(children).some((one) => requestPart.test(one)))
+  );
+}
+
+function listNames(members: readonly JsonNode[]): readonly string[] {
+  return members.map((one) => one.name?.toLowerCase() ?? '');
 }
 
 /** The role of a member, given the name and role of the object that has it. */

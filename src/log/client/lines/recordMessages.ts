@@ -2,7 +2,7 @@
 import { unescapeJson } from '../../containers/json/jsonTree';
 import { announcesSecret, maskSecrets } from '../../text/secrets';
 import { failedAnswer } from './cliAnswers';
-import { hasHsmName, hsmInSentence } from './errorForms';
+import { hasHsmName, hsmInSentence, isErrorText } from './errorForms';
 import { findMainMessage, isMessage, type JsonRecord, type RecordMember } from './jsonRecord';
 import { hasHeader, isErrorWithName, isFromClient } from './recordMembers';
 
@@ -52,13 +52,18 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
   const isError = role === 'error' && !isListed && (name !== 'reason' || depth < 2);
   // Without a message, any member may say what happened.
   if (main === undefined) {
-    // A response's body is often JSON, with its error in quotes.
-    const isJsonBody = member.isInRequest === true && depth === 0 && value.startsWith('{');
-    const words = isJsonBody ? value.replaceAll('\\"', ' ') : value;
-    return isError || (role !== 'origin' && hsmInSentence.test(words)) || hasHeader(member);
+    const isBody = member.isInRequest === true && depth === 0;
+    const isAboutHsm = isBody ? isBodyAboutHsm(value) : hsmInSentence.test(value);
+    return isError || (role !== 'origin' && isAboutHsm) || hasHeader(member);
   }
   if (isError) return !/^\{|\\n./.test(value);
   return !isListed && depth <= main.depth && (role === 'line' || name === 'msg');
+}
+
+/** The body of a response may say that the HSM failed, often in a string of JSON or between tags of HTML. */
+function isBodyAboutHsm(body: string): boolean {
+  const parts = body.split(/\\"|[<>]/);
+  return parts.some((part) => hsmInSentence.test(part) || (hasHsmName(part) && isErrorText(part)));
 }
 
 /** Whether it is a line or an error of the client, or a message or error about the HSM. */

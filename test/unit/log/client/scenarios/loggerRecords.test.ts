@@ -30,6 +30,7 @@ describe('the body of a JSON record', () => {
   for (const beside of [
     ...[{ url: '/pay' }, { path: '/pay' }, { request_uri: '/pay' }, { httpMethod: 'POST' }],
     ...[{ headers: { accept: '*/*' } }, { status: 200 }, { statusCode: 200 }],
+    ...[{ req: { method: 'POST', url: '/pay' } }, { res: { statusCode: 200 } }],
   ]) {
     it(`is no message beside ${JSON.stringify(beside)}`, () => {
       assertRows({ ...head, ...beside, body }, ['(message not shown)']);
@@ -56,9 +57,24 @@ describe('the body of a JSON record', () => {
     }
   });
 
+  for (const answer of [
+    '"HSM connection failed"',
+    '[{"error":"HSM connection failed"}]',
+    '<h1>HSM connection failed</h1>',
+    '{"error":"HsmUnavailableError"}',
+    '{"message":"Signing failed (HSM)"}',
+  ]) {
+    it(`is still a failure if a response says ${answer}`, () => {
+      const { log } = read(JSON.stringify({ time, statusCode: 500, body: answer }));
+      assert.equal(log.failures.length, 1);
+    });
+  }
+
   it('is not shown for the HSM’s name in its quotes', () => {
-    for (const text of ['<login type="hsm">Kvwxq83</login>', '{"type":"hsm","text":"Kvwxq83"}'])
+    for (const text of ['<login type="hsm">Kvwxq83</login>', '{"type":"hsm","text":"Kvwxq83"}']) {
       assertRows({ ...head, req: { method: 'POST', body: text } }, ['(message not shown)']);
+      assertRows({ ...head, method: 'POST', body: text }, ['(message not shown)']);
+    }
   });
 
   it('gives no message from a list in it, unless that has records with times', () => {
@@ -138,6 +154,12 @@ describe('a record of log4js', () => {
     const lost = 'HSM connection lost';
     assertRows(log4js('WARN', 'Retrying', { error: lost }), [`Retrying - error: ${lost}`], 1);
     assertRows(log4js('ERROR', 'Signing failed', lost), [`Signing failed - data: ${lost}`], 1);
+    assertRows(log4js('ERROR', 'Signing', { detail: lost }), [`Signing - detail: ${lost}`], 1);
+    for (const argument of [{ detail: 'HSM timed out' }, ['HSM timed out']])
+      assert.equal(
+        read(JSON.stringify(log4js('WARN', 'Retrying', argument))).log.failures.length,
+        1,
+      );
   });
 
   it('has its own level, even if an argument has another', () => {
