@@ -97,7 +97,7 @@ const levelValue = /^(?!default)(?:[a-z]{1,12}|[1-6]0|[5-7])$/i;
 /** In lower case: `url`, `request_uri`, `httpmethod`, `statuscode`. */
 const requestPart =
   /^(?:(?:original|raw|req|request|res|response|http)[._]?)?(?:ur[il]|path|method|headers|status(?:_?code)?)$/;
-/** pino's serializers put those parts into an object of their own. */
+/** pino's serializers keep the URL, method and status in an object of such a name. */
 const requestName = /^(?:req|request|res|response)$/i;
 /** The names in `findMeaningsBeside`. */
 const dependentName = /^(?:body|data|startTime|errorType)$/i;
@@ -185,12 +185,16 @@ export function parseJsonRecord(json: string): JsonRecord {
     add(record, first, 'data', 'message', depth);
     const rest: JsonRecord = { text: '', members: [], nested: [] };
     for (const one of others) add(rest, one, 'data', undefined, depth + 1, true);
-    for (const one of listMembers(rest))
-      if (one.isString && hsmInSentence.test(one.value)) one.role ??= 'message';
+    for (const one of listMembers(rest)) if (mayBeReason(one)) one.role = 'message';
     appendRecord(record, rest);
   }
 
   return read(tree);
+}
+
+/** Whether it is a sentence about the HSM that its name alone would keep from being shown. */
+function mayBeReason({ role = 'body', value, isString, isSecret }: RecordMember): boolean {
+  return role === 'body' && isString && !isSecret && hsmInSentence.test(value);
 }
 
 function appendRecord(record: JsonRecord, { members, nested }: JsonRecord): void {

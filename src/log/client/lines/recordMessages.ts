@@ -52,18 +52,20 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
   const isError = role === 'error' && !isListed && (name !== 'reason' || depth < 2);
   // Without a message, any member may say what happened.
   if (main === undefined) {
-    const isBody = member.isInRequest === true && depth === 0;
-    const isAboutHsm = isBody ? isBodyAboutHsm(value) : hsmInSentence.test(value);
-    return isError || (role !== 'origin' && isAboutHsm) || hasHeader(member);
+    if (isFailedResponse(member)) return true;
+    return isError || (role !== 'origin' && hsmInSentence.test(value)) || hasHeader(member);
   }
   if (isError) return !/^\{|\\n./.test(value);
   return !isListed && depth <= main.depth && (role === 'line' || name === 'msg');
 }
 
-/** The body of a response may say that the HSM failed, often in a string of JSON or between tags of HTML. */
-function isBodyAboutHsm(body: string): boolean {
-  const parts = body.split(/\\"|[<>]/);
-  return parts.some((part) => hsmInSentence.test(part) || (hasHsmName(part) && isErrorText(part)));
+/** Whether it is a body that reports an error and names the HSM, often inside quotes or tags. */
+function isFailedResponse({ isInRequest, depth, value }: RecordMember): boolean {
+  if (isInRequest !== true || depth > 0) return false;
+  const words = value.replace(/\\"|[<>]/g, ' ');
+  // A JSON object is judged as a record in turn, and not shown whole.
+  const namesHsm = value.startsWith('{') ? hasHsmName(words) : hsmInSentence.test(words);
+  return namesHsm && isErrorText(words);
 }
 
 /** Whether it is a line or an error of the client, or a message or error about the HSM. */

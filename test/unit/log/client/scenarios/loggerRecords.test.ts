@@ -63,12 +63,22 @@ describe('the body of a JSON record', () => {
     '<h1>HSM connection failed</h1>',
     '{"error":"HsmUnavailableError"}',
     '{"message":"Signing failed (HSM)"}',
+    '{"component":"hsm","error":"connection failed"}',
   ]) {
     it(`is still a failure if a response says ${answer}`, () => {
       const { log } = read(JSON.stringify({ time, statusCode: 500, body: answer }));
       assert.equal(log.failures.length, 1);
     });
   }
+
+  it('is not shown unless it both names the HSM and reports an error', () => {
+    for (const text of [
+      '<Order><Item>HSM licence</Item><Card>4111</Card></Order>',
+      '[{"description":"HSM key","card":"4111"}]',
+      '<title>Error</title><pre>Cannot GET /hsm/favicon.ico</pre>',
+    ])
+      assertRows({ ...head, status: 404, body: text }, ['(message not shown)']);
+  });
 
   it('is not shown for the HSM’s name in its quotes', () => {
     for (const text of ['<login type="hsm">Kvwxq83</login>', '{"type":"hsm","text":"Kvwxq83"}']) {
@@ -155,11 +165,17 @@ describe('a record of log4js', () => {
     assertRows(log4js('WARN', 'Retrying', { error: lost }), [`Retrying - error: ${lost}`], 1);
     assertRows(log4js('ERROR', 'Signing failed', lost), [`Signing failed - data: ${lost}`], 1);
     assertRows(log4js('ERROR', 'Signing', { detail: lost }), [`Signing - detail: ${lost}`], 1);
-    for (const argument of [{ detail: 'HSM timed out' }, ['HSM timed out']])
-      assert.equal(
-        read(JSON.stringify(log4js('WARN', 'Retrying', argument))).log.failures.length,
-        1,
-      );
+    const late = 'HSM timed out';
+    for (const argument of [{ detail: late }, { status: 503, body: late }, [late]]) {
+      const { log } = read(JSON.stringify(log4js('WARN', 'Retrying', argument)));
+      assert.equal(log.failures.length, 1);
+    }
+  });
+
+  it('does not take a password that names the HSM for a reason', () => {
+    const args = ['user', 'create', '--password', 'correct hsm battery'];
+    for (const argument of [args, { args }])
+      assertRows(log4js('INFO', 'Running', argument), ['Running']);
   });
 
   it('has its own level, even if an argument has another', () => {
