@@ -246,7 +246,8 @@ export class ClusterStreams {
       Infinity,
     );
     // A stream can have events in a time that was not read.
-    const isPartial = firstMs === Infinity && this.unread(allTime, chosen).length > 0;
+    const before = { ...allTime, to: Math.min(firstMs, allTime.to) };
+    const isPartial = this.unread(before, chosen).length > 0;
     const { clock, source } = this.access;
     const nowMs = clock.nowMs() + (source().clockAhead ?? 0);
     return { streams, range, firstMs, isPartial, nowMs };

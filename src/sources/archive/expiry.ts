@@ -3,7 +3,7 @@ import * as path from 'node:path';
 import { dayMs } from '../../log/time/units';
 import { type CacheFiles, ifMissing, readWholeText } from '../cache/cacheFiles';
 import { HumanError } from '../humanError';
-import type { KnownStream } from '../model/logGroup';
+import { type KnownStream, shortestRetentionDays } from '../model/logGroup';
 import { type LogSource, readFirstPage } from '../model/logSource';
 import { endOfTimeMs } from '../model/timeRange';
 
@@ -77,8 +77,7 @@ export async function findOldestKept(
   { nowMs, unreadFromMs }: { readonly nowMs: number; readonly unreadFromMs: number },
   signal: AbortSignal | undefined,
 ): Promise<number> {
-  // No retention period is shorter than a day. Source: CloudWatch Logs API Reference, PutRetentionPolicy.
-  let oldest = Math.floor(nowMs - dayMs);
+  let oldest = Math.floor(nowMs - shortestRetentionDays * dayMs);
   let failures = 0;
   for (const stream of streams) {
     if (oldest <= unreadFromMs) break;

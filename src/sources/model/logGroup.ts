@@ -55,6 +55,9 @@ export function formatNamedCluster({ id, nameTag }: ClusterIdentity): string {
   return nameTag === undefined ? shownId : `${printable(nameTag, shownTagLength)} (${shownId})`;
 }
 
+/** No retention is shorter. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
+export const shortestRetentionDays = 1;
+
 /** How a log group keeps its events. */
 export interface GroupSettings extends Pick<Cluster, 'retentionPolicy'> {
   /** Undefined if events never expire. */

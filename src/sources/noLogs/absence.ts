@@ -1,8 +1,8 @@
 /** Asks AWS why a reading found no events, or none at the start of its range. */
 import * as l10n from '@vscode/l10n';
-import { hourMs } from '../../log/time/units';
+import { dayMs, hourMs } from '../../log/time/units';
 import { HumanError } from '../humanError';
-import type { Cluster, KnownStream } from '../model/logGroup';
+import { type Cluster, type KnownStream, shortestRetentionDays } from '../model/logGroup';
 import { listAllStreams, type LogSource, lookUpStream, readFirstPage } from '../model/logSource';
 import {
   describeExpiry,
@@ -54,9 +54,9 @@ export async function explainAbsence(request: AbsenceRequest): Promise<Absence |
     if (streams.length === 0 && firstMs === Infinity)
       return { cause: 'no streams', sentence: describeNoStreams(), mayHaveEarlier: false };
     if (streams.some(({ creationTime }) => creationTime === undefined)) return undefined;
-    const { isEveryAsked, ...first } = await findFirstEvent(request, streams, signal);
+    const first = await findFirstEvent({ ...request, nowMs }, streams, signal);
     const read = { streams, range, nowMs, ...first };
-    const unexpired = { mayHaveEarlier: first.firstMs < range.from || !isEveryAsked };
+    const unexpired = { mayHaveEarlier: first.firstMs < range.from || first.isPartial };
     if (!isNeeded(read)) return unexpired;
     const days = await readRetentionDays(source, cluster, signal);
     if (days === undefined) return undefined;
@@ -106,28 +106,31 @@ function listStreams(
   );
 }
 
-/** Asks some streams for their first event, until one is before the range. */
+/** Asks some streams for their first event, until one is before the range. `isPartial` says that older ones may be left. */
 async function findFirstEvent(
-  { source, range, firstMs: firstReadMs, isPartial }: AbsenceRequest,
+  { source, range, firstMs: firstReadMs, isPartial, nowMs }: AbsenceRequest,
   streams: readonly KnownStream[],
   signal: AbortSignal,
-): Promise<Pick<StreamsRead, 'firstMs' | 'isPartial'> & { readonly isEveryAsked: boolean }> {
+): Promise<Required<Pick<StreamsRead, 'firstMs' | 'isPartial'>>> {
   let firstMs = firstReadMs;
-  if (isPartial !== true) return { firstMs, isEveryAsked: true };
+  if (isPartial !== true) return { firstMs, isPartial: false };
   const lastOf = (one: KnownStream): number => one.lastEventTime ?? one.creationTime ?? 0;
   let asked = 0;
   for (const stream of streams.toSorted((one, other) => lastOf(other) - lastOf(one))) {
     if (firstMs < range.from) break;
     // The HSMs of a cluster often begin together, and one of them then stands for all.
-    if ((stream.creationTime ?? 0) > firstMs - hourMs) continue;
-    if (++asked > maxAskedStreams) return { firstMs, isEveryAsked: false };
+    if (Math.min(stream.creationTime ?? 0, lastOf(stream)) > firstMs - hourMs) continue;
+    if (++asked > maxAskedStreams) return { firstMs, isPartial: true };
     const options = { direction: 'newer', pageEvents: 1 } as const;
     const page = await readFirstPage(source, stream, signal, options).catch(ifHumanError);
     // A search needs no permission to read a stream.
-    if (page === undefined) return { firstMs, isPartial: true, isEveryAsked: false };
+    if (page === undefined) return { firstMs, isPartial: true };
+    // If this stream's last event has expired, so have all events of those that ended earlier.
+    const mayBeExpired = (stream.lastEventTime ?? nowMs) < nowMs - shortestRetentionDays * dayMs;
+    if (page.length === 0 && mayBeExpired) break;
     firstMs = Math.min(firstMs, page[0]?.timestamp ?? Infinity);
   }
-  return { firstMs, isEveryAsked: true };
+  return { firstMs, isPartial: false };
 }
 
 function ifHumanError(error: unknown): undefined {

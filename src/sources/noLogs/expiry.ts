@@ -1,8 +1,9 @@
 /** Tells events that have expired from a cluster that was quiet. */
 import * as l10n from '@vscode/l10n';
+import { printable } from '../../log/text/printable';
 import { formatUtc } from '../../log/time/moments';
 import { dayMs, hourMs, type MsRange, msToUsecs } from '../../log/time/units';
-import type { KnownStream } from '../model/logGroup';
+import { type KnownStream, shortestRetentionDays } from '../model/logGroup';
 
 /** Some streams, and what was read of them. Times are Unix ms. */
 export interface StreamsRead {
@@ -11,7 +12,7 @@ export interface StreamsRead {
   readonly range: MsRange;
   /** The oldest event that was read, from AWS or a cache and before any filter. Infinity if none was. */
   readonly firstMs: number;
-  /** Whether there may be events that were not read, as after a search. */
+  /** Whether there may be older events that were not read, as after a search. */
   readonly isPartial?: boolean;
   readonly nowMs: number;
 }
@@ -21,9 +22,6 @@ export interface Expiry {
   /** What shows it. A last event that is listed but gone may have expired under an earlier, shorter retention. */
   readonly cause: 'retention' | 'last event';
 }
-
-/** No retention is shorter. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
-const shortestRetentionDays = 1;
 
 /**
  * A shorter time without events is not worth a note: `--since 30d` begins a moment before a retention of 30 days, and a
@@ -45,22 +43,35 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
       creationTime < read.range.to && lastEventTime >= from,
   );
   const keptFromMs = nowMs - retentionDays * dayMs;
-  const lastMs = streams.reduce((most, { lastEventTime = 0 }) => Math.max(most, lastEventTime), 0);
-  const isLastGone = isEmpty && lastMs > 0 && lastMs < nowMs - shortestRetentionDays * dayMs;
-  if (isLastGone && lastMs >= keptFromMs) {
-    const sentence = l10n.t('The last event was at {0}, and has expired.', formatMinute(lastMs));
+  const gone = findGoneEvent({ ...read, streams });
+  if (gone !== undefined && gone.timeMs >= keptFromMs) {
+    const time = formatMinute(gone.timeMs);
+    const sentence = isEmpty
+      ? l10n.t('The last event was at {0}, and has expired.', time)
+      : l10n.t('The last event of {0} was at {1}, and has expired.', gone.stream, time);
     return { sentence, cause: 'last event' };
   }
   // A cache has older events, and CloudWatch takes days to delete those that are past the retention.
   const untilMs = Math.min(keptFromMs, firstMs);
   const hasExpired = ({ creationTime = Infinity }: KnownStream): boolean =>
     untilMs - Math.max(creationTime, from) > minExpiredMs;
-  if (!isLastGone && !streams.some(hasExpired)) return undefined;
+  if (gone === undefined && !streams.some(hasExpired)) return undefined;
   const sentence =
     retentionDays === 1
       ? 'The log group keeps events for 1 day, so those before {1} have expired.'
       : 'The log group keeps events for {0} days, so those before {1} have expired.';
   return { sentence: l10n.t(sentence, retentionDays, formatMinute(untilMs)), cause: 'retention' };
+}
+
+/** For a range without events: the newest event that AWS lists as a stream's last, although all that was read is later. */
+function findGoneEvent({ streams, range, firstMs, isPartial, nowMs }: StreamsRead) {
+  if (isPartial === true || firstMs < range.to) return undefined;
+  let newest = { stream: '', timeMs: 0 };
+  for (const { name, lastEventTime: timeMs = 0 } of streams)
+    if (timeMs > newest.timeMs && timeMs < firstMs - minExpiredMs)
+      newest = { stream: printable(name, 520), timeMs };
+  const isOld = newest.timeMs > 0 && newest.timeMs < nowMs - shortestRetentionDays * dayMs;
+  return isOld ? newest : undefined;
 }
 
 /** Whether any retention would give a sentence, so that it is worth asking AWS for it. */

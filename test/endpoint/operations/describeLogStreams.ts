@@ -51,11 +51,13 @@ function describe(
   asOf: number,
 ): LogStream {
   const times = stream.events.asOf(asOf);
+  // AWS goes on listing a last event that has expired.
+  const { lastExpired } = stream.events;
   return {
     logStreamName: stream.name,
     creationTime: stream.creationTime,
     firstEventTimestamp: times?.first,
-    lastEventTimestamp: times?.last,
+    lastEventTimestamp: times?.last ?? (lastExpired === -Infinity ? undefined : lastExpired),
     lastIngestionTime: times?.ingested,
     uploadSequenceToken: sequenceToken(stream),
     arn: logStreamArn(account, groupName, stream.name),

@@ -23,11 +23,7 @@ const commands: readonly (readonly string[])[] = [
 
 describe('the note on expired events', () => {
   let endpoint: Endpoint;
-  let onRequest: ((operation: string | undefined) => void) | undefined;
-  const { run } = useGroupEndpoint(group, (started) => (endpoint = started), {
-    onRequest: ({ operation }) => onRequest?.(operation),
-  });
-  afterEach(() => (onRequest = undefined));
+  const { run } = useGroupEndpoint(group, (started) => (endpoint = started));
 
   function seed(lives: HsmLives): void {
     seedLives(endpoint, group, lives);
@@ -121,14 +117,44 @@ describe('the note on expired events', () => {
 
   it('names no days if the retention was raised after the events had expired', async () => {
     seedLives(endpoint, group, { a: [20, 10] });
-    // The list has the last event, and CloudWatch then returns none.
-    onRequest = (operation) => {
-      if (operation !== 'GetLogEvents') return;
-      applyRetention(endpoint, group, 1);
-      applyRetention(endpoint, group, 400);
-    };
+    applyRetention(endpoint, group, 1);
+    applyRetention(endpoint, group, 400);
     const { stderr } = await run(['fetch']);
     assert.match(stderr, /The last event was at [\d :-]+ UTC, and has expired\.\n$/);
+  });
+
+  it('names a replaced HSM whose period is empty, after the retention was raised', async () => {
+    seed({ a: [10, 0], b: [100, 90] });
+    applyRetention(endpoint, group, 365);
+    const gone = /The last event of hsm-bbbbbbbbbbb was at [\d :-]+ UTC, and has expired\./;
+    for (const command of [['fetch'], ['count', '--by', 'hsm'], ['search', '--failed']]) {
+      const stderrOf = async (...period: readonly string[]): Promise<string> =>
+        (await run([...command, ...period])).stderr;
+      assert.match(await stderrOf('--since', '100d', '--until', '80d'), gone);
+      assert.doesNotMatch(await stderrOf('--since', '100d'), /expired/);
+      assert.doesNotMatch(await stderrOf('--since', '80d', '--until', '70d'), /expired/);
+    }
+  });
+
+  it('calls no event of an unasked stream expired', async () => {
+    const lives = {
+      a: [5, 0],
+      b: [10, 5],
+      c: [15, 10],
+      d: [20, 15],
+      e: [25, 20],
+      f: [90, 80],
+    } as const;
+    seedLives(endpoint, group, lives);
+    const { stderr } = await run(['search', '--failed', '--since', '90d', '--until', '70d']);
+    assert.doesNotMatch(stderr, /expired/);
+  });
+
+  it('gives no advice to go further back if many replaced HSMs have only expired events', async () => {
+    seed({ a: [10, 0], b: [110, 100], c: [120, 110], d: [130, 120], e: [140, 130], f: [150, 140] });
+    const { stderr } = await run(['search', '--failed', '--since', '50d']);
+    assert.match(stderr, /Nothing was found/);
+    assert.doesNotMatch(stderr, /further back/);
   });
 
   it('is left out if the retention cannot be read', async () => {
