@@ -25,8 +25,9 @@ export function describeGroupStreams(
   const empty = streams.flatMap(({ name, creationTime, lastEventTime = 0 }): EmptyStream | [] => {
     if (!isHsmName(name) || creationTime === undefined) return [];
     const createdUsecs = msToUsecs(creationTime);
-    const times = [createdUsecs, msToUsecs(lastEventTime), keptFromUsecs, lapsed.get(name) ?? 0];
-    return { hsm: name, createdUsecs, emptyFromUsecs: Math.max(...times) };
+    const lastUsecs = Math.max(createdUsecs, msToUsecs(lastEventTime));
+    const emptyFromUsecs = Math.max(lastUsecs, keptFromUsecs, lapsed.get(name) ?? 0);
+    return { hsm: name, createdUsecs, lastUsecs, emptyFromUsecs };
   });
   const read = new Set([...record.hsms, ...emptyStreams].map(({ name }) => name));
   const isWhole =

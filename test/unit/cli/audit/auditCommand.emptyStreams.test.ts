@@ -110,7 +110,8 @@ describe('the audit of an HSM whose stream has no events @slow', () => {
     }
   });
 
-  it('stays closed by a review, also after all events of that time have expired', async () => {
+  /** Reviews the silence as it was 35 days ago, and returns the rules file. */
+  async function reviewEarlierSilence(): Promise<Record<string, Content>> {
     const rules = path.join(folder.path, 'rules.json');
     await runDaysAgo(35, { a: [60, 0], b: [60, 31] }, async () => {
       const { id } = (await audit()).incidents[0]!;
@@ -126,9 +127,19 @@ describe('the audit of an HSM whose stream has no events @slow', () => {
       const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
       await runOnDisk(['review', group, ...review, ...connection]);
     });
+    return { 'rules.json': readFileSync(rules, 'utf8') };
+  }
+
+  it('stays closed by a review, also after all events of that time have expired', async () => {
+    const files = await reviewEarlierSilence();
     assert.deepEqual([(await audit()).code, (await audit()).silences], [1, reported]);
-    const files = { 'rules.json': readFileSync(rules, 'utf8') };
     assert.equal((await audit(['--rules', 'rules.json'], files)).code, 0);
+  });
+
+  it('opens again if the HSM has logged since the review, and those events have expired', async () => {
+    const files = await reviewEarlierSilence();
+    seed({ b: [34, 33] });
+    assert.equal((await audit(['--rules', 'rules.json'], files)).code, 1);
   });
 
   it('fails a job with a baseline only once', async () => {

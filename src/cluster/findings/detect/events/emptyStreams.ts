@@ -15,6 +15,8 @@ import { countMissedLogins, findHsmSilences } from './silentHsms';
 export interface EmptyStream {
   readonly hsm: string;
   readonly createdUsecs: number;
+  /** Its last event as AWS lists it, or else its creation. */
+  readonly lastUsecs: number;
   /** CloudWatch would still have any event from this time on. */
   readonly emptyFromUsecs: number;
 }
@@ -85,15 +87,15 @@ function* findSilences(
 }
 
 function reportSilence(
-  { hsm, createdUsecs, emptyFromUsecs, logins }: Silence,
+  { hsm, lastUsecs, emptyFromUsecs, logins }: Silence,
   { firstUsecs, endUsecs }: RecordFacts,
 ): ObservationGroup {
   const name = formatDoer(nameHsm(hsm), true);
   const fromUsecs = Math.max(emptyFromUsecs, firstUsecs);
   return {
     rule: 'hsm-silent',
-    // `fromUsecs` moves as events expire, so a review is compared with the stream's creation.
-    members: [{ subject: hsm, hsm, sinceUsecs: createdUsecs }],
+    // `fromUsecs` moves as events expire, so a review is compared with the stream's last event.
+    members: [{ subject: hsm, hsm, sinceUsecs: lastUsecs }],
     sure: 'recorded',
     ongoingFromUsecs: fromUsecs,
     describe: () => ({
