@@ -47,7 +47,7 @@ describe('a refusal by a VPC endpoint policy', () => {
     assert.equal(await row.getAttribute('aria-label'), label);
     assert.match(
       (await (await window().treeRow('No permission')).getAttribute('aria-label')) ?? '',
-      /^A VPC endpoint policy denies logs:DescribeLogGroups .* Ask the network administrator/,
+      /^A VPC endpoint policy denies logs:DescribeLogGroups .* ask the network administrator/,
     );
     for (const theme of ['Light Modern', 'Dark High Contrast', 'Dark Modern'] as const) {
       await changeSettings(window(), {

@@ -347,8 +347,8 @@ function explainDenial(given: AwsError, call: AwsCall): ErrorAdvice {
   if (policy === undefined) return { message: advice, remedy: 'editConnection', summary };
   const refusingPolicy = l10n.t(policy.name);
   const sentence = policy.isDeny
-    ? '{0} denies {1} on {2}. Ask {3} to change that policy.'
-    : '{0} does not allow {1} on {2}. Ask {3} to change that policy.';
+    ? '{0} denies {1} on {2}. To have that policy changed, ask {3}.'
+    : '{0} does not allow {1} on {2}. To have that policy changed, ask {3}.';
   const message = l10n.t(sentence, refusingPolicy, action, resource, l10n.t(policy.owner));
   return { message, remedy: 'retry', summary: { ...summary, refusingPolicy } };
 }

@@ -134,7 +134,7 @@ describe('a live tail of CloudWatch', () => {
       'a VPC endpoint policy denies it',
       {},
       { kind: 'accessDenied', reason: 'with an explicit deny in a VPC endpoint policy' },
-      /^A VPC endpoint policy denies logs:StartLiveTail .* Ask the network administrator/,
+      /^A VPC endpoint policy denies logs:StartLiveTail .* ask the network administrator/,
     ],
   ] as const) {
     it(`is unavailable when ${what}`, async () => {

@@ -40,7 +40,7 @@ describe('a refusal that names a kind of policy', () => {
           const { message, remedy, summary } = explainReason(`${reason}${end}`);
           assert.equal(
             message,
-            `A ${kind} ${verb} ${action} on ${readCall.logGroup}. Ask ${owner} to change that policy.`,
+            `A ${kind} ${verb} ${action} on ${readCall.logGroup}. To have that policy changed, ask ${owner}.`,
           );
           assert.equal(remedy, 'retry');
           assert.deepEqual(summary, {
