@@ -3,7 +3,7 @@ import { parseJsonTree, type JsonNode } from '../../containers/json/jsonTree';
 import { findSecretValues } from '../../containers/json/recordSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
-import { hsmInSentence, isErrorLevel } from './errorForms';
+import { hsmInSentence, isErrorLevel, isErrorText } from './errorForms';
 import { looksLikeClientLog } from './looksLikeClientLog';
 
 /** The names that members of each role have, in upper or lower case. `a.b` also matches a member `b` within `a`. */
@@ -193,8 +193,9 @@ export function parseJsonRecord(json: string): JsonRecord {
 }
 
 /** Whether it is a sentence about the HSM that its name alone would keep from being shown. */
-function mayBeReason({ role = 'body', value, isString, isSecret }: RecordMember): boolean {
-  return role === 'body' && isString && !isSecret && hsmInSentence.test(value);
+function mayBeReason({ role, value, isString, isSecret }: RecordMember): boolean {
+  if (!isString || isSecret || !hsmInSentence.test(value)) return false;
+  return role === undefined || (role === 'body' && isErrorText(value));
 }
 
 function appendRecord(record: JsonRecord, { members, nested }: JsonRecord): void {

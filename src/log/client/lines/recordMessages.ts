@@ -62,10 +62,10 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
 /** Whether it is a body that reports an error and names the HSM, often inside quotes or tags. */
 function isFailedResponse({ isInRequest, depth, value }: RecordMember): boolean {
   if (isInRequest !== true || depth > 0) return false;
-  const words = value.replace(/\\"|[<>]/g, ' ');
-  // A JSON object is judged as a record in turn, and not shown whole.
-  const namesHsm = value.startsWith('{') ? hasHsmName(words) : hsmInSentence.test(words);
-  return namesHsm && isErrorText(words);
+  const words = value.split(/\\"|[<> ]/);
+  // The name counts neither in a path nor in an email address.
+  const prose = words.filter((word) => !/[/@]/.test(word)).join(' ');
+  return hasHsmName(prose) && isErrorText(words.join(' '));
 }
 
 /** Whether it is a line or an error of the client, or a message or error about the HSM. */

@@ -58,6 +58,7 @@ describe('the body of a JSON record', () => {
   });
 
   for (const answer of [
+    'Upstream hsm-signer:8443 connection refused',
     '"HSM connection failed"',
     '[{"error":"HSM connection failed"}]',
     '<h1>HSM connection failed</h1>',
@@ -145,6 +146,7 @@ describe('a record of log4js', () => {
   it('shows its first argument, and no other that is not the client’s', () => {
     assertRows(log4js('INFO', 'Started'), ['Started']);
     assertRows(log4js('INFO', 'Token', 'Kvwxq83'), ['Token']);
+    assertRows(log4js('INFO', 'Mail', { body: 'Your HSM account is Kvwxq83' }), ['Mail']);
     assertRows(log4js('INFO', 'Request', 'GET /hsm/keys sid=Kvwxq83'), ['Request']);
     assertRows(log4js('INFO', 'Request', { cookie: 'sid=Kvwxq83' }, 7, 'Kvwxq83'), ['Request']);
     assertRows(log4js('INFO', { cookie: 'sid=Kvwxq83' }, 'Kvwxq83'), ['(message not shown)']);
