@@ -127,10 +127,13 @@ async function describeEmpty(
   const isPartial = last >= range.to;
   const read = { source, cluster, streams, range, firstMs: Infinity, isPartial, signal };
   const absence = isRetentionNamed ? undefined : await findAbsence(read);
+  if (isPartial)
+    return joinSentences(
+      l10n.t('There are no events before {0}.', format(range.to)),
+      absence?.sentence,
+    );
   // The last event has a sentence here, in the zone that was asked for.
   const cause = absence?.cause === 'last event' ? undefined : absence?.sentence;
-  if (isPartial)
-    return joinSentences(l10n.t('There are no events before {0}.', format(range.to)), cause);
   const hasExpired =
     isRetentionNamed || absence?.cause === 'retention' || absence?.cause === 'last event';
   if (last > 0 && (hasExpired || last < range.from))

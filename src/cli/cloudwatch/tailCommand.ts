@@ -95,7 +95,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     printRange(args, io, request.range);
     // Only about `--since`. Whether the log has any event is known once the backlog is read.
     expiry = await findAbsenceOfSearch(request, start, signal);
-    printAbsence(io, expiry);
+    if (expiry?.cause === 'retention') printAbsence(io, expiry);
   } else if (count > 0) {
     const range = { from: resolved.range.from, to: request.range.to };
     printRange(args, io, range);

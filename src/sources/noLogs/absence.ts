@@ -116,18 +116,19 @@ async function findFirstEvent(
   if (isPartial !== true) return { firstMs, isPartial: false };
   const lastOf = (one: KnownStream): number => one.lastEventTime ?? one.creationTime ?? 0;
   let asked = 0;
+  // If one stream's last event has expired, so have all events of those that ended earlier.
+  let isRestExpired = false;
   for (const stream of streams.toSorted((one, other) => lastOf(other) - lastOf(one))) {
     if (firstMs < range.from) break;
     // The HSMs of a cluster often begin together, and one of them then stands for all.
     if (Math.min(stream.creationTime ?? 0, lastOf(stream)) > firstMs - hourMs) continue;
-    if (++asked > maxAskedStreams) return { firstMs, isPartial: true };
+    if (++asked > maxAskedStreams) return { firstMs, isPartial: !isRestExpired };
     const options = { direction: 'newer', pageEvents: 1 } as const;
     const page = await readFirstPage(source, stream, signal, options).catch(ifHumanError);
     // A search needs no permission to read a stream.
     if (page === undefined) return { firstMs, isPartial: true };
-    // If this stream's last event has expired, so have all events of those that ended earlier.
     const mayBeExpired = (stream.lastEventTime ?? nowMs) < nowMs - shortestRetentionDays * dayMs;
-    if (page.length === 0 && mayBeExpired) break;
+    isRestExpired ||= page.length === 0 && mayBeExpired;
     firstMs = Math.min(firstMs, page[0]?.timestamp ?? Infinity);
   }
   return { firstMs, isPartial: false };

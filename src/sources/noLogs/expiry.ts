@@ -84,7 +84,8 @@ export function mayHaveExpired(read: StreamsRead): boolean {
  * a retention lacks its beginning, and cron would mail that every night.
  */
 export function isWorthExplaining({ range, firstMs, isPartial }: StreamsRead): boolean {
-  return range.from > 0 || (firstMs >= range.to && isPartial !== true);
+  const isUnknown = firstMs === Infinity && isPartial === true;
+  return range.from > 0 || (firstMs >= range.to && !isUnknown);
 }
 
 function formatMinute(timeMs: number): string {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Endpoint } from '../../../endpoint/server';
 import { applyRetention, type HsmLives, seedLives } from '../../../fixtures/cluster/expiringGroup';
+import { seedScript } from '../../../fixtures/cluster/seededScript';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 
@@ -134,6 +135,22 @@ describe('the note on expired events', () => {
       assert.doesNotMatch(await stderrOf('--since', '100d'), /expired/);
       assert.doesNotMatch(await stderrOf('--since', '80d', '--until', '70d'), /expired/);
     }
+  });
+
+  it('names an expired last event once in a tail', async () => {
+    seed({ a: [100, 90] });
+    applyRetention(endpoint, group, 365);
+    const { stderr } = await run(['tail', '--since', '99d', '--until', '80d']);
+    assert.equal(stderr.split('has expired').length - 1, 1, stderr);
+  });
+
+  it('is left out if a stream has an event that the list does not show yet', async () => {
+    seed({ a: [50, 40], b: [60, 50] });
+    applyRetention(endpoint, group, 365);
+    seedScript(endpoint, group, ['0 b 41.1 LOGIN bob'], Date.now() - 20 * 60_000);
+    const { stderr } = await run(['search', '--failed', '--since', '10m']);
+    assert.match(stderr, /further back/);
+    assert.doesNotMatch(stderr, /expired/);
   });
 
   it('calls no event of an unasked stream expired', async () => {

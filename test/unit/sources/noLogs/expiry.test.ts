@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
 import { allTime } from '../../../../src/sources/model/timeRange';
-import { describeExpiry } from '../../../../src/sources/noLogs/expiry';
+import { describeExpiry, isWorthExplaining } from '../../../../src/sources/noLogs/expiry';
 
 const nowMs = Date.UTC(2027, 0, 4, 12);
 const ago = (days: number): number => nowMs - days * 86_400_000;
@@ -57,6 +57,12 @@ describe('the sentence on expired events', () => {
         'The last event was at 2026-12-25 12:00 UTC, and has expired.',
       );
     });
+
+  it('is worth saying of an empty period, even if a later time was not read', () => {
+    const read = { streams: [], range: { ...allTime, to: ago(40) }, isPartial: true, nowMs };
+    assert.equal(isWorthExplaining({ ...read, firstMs: ago(1) }), true);
+    assert.equal(isWorthExplaining({ ...read, firstMs: Infinity }), false);
+  });
 
   const unexpired: readonly [string, Reading][] = [
     ['a period in which events were read', { created: 60, listedLast: 0, first: 55, since: 50 }],
