@@ -11,7 +11,7 @@ export function healthItem({ list }: HealthNode, time: TreeTimeFormat): vscode.T
   item.iconPath = themeIcon('pulse');
   item.tooltip = vscode.l10n.t('What needs attention. Show Health has all metrics and alarms.');
   if (list.last !== undefined) {
-    item.description = vscode.l10n.t('as of {0} UTC', time.short(list.last.nowMs));
+    item.description = vscode.l10n.t('as of {0}', time.short(list.last.nowMs));
   }
   setAccessibleLabel(item, item.tooltip);
   return item;

@@ -12,6 +12,7 @@ export class TreeTimeFormat {
   // Created lazily: constructing one takes as long as loading the whole bundle.
   private dayFormat: Intl.DateTimeFormat | undefined;
   private minuteFormat: Intl.DateTimeFormat | undefined;
+  private dateFormat: Intl.DateTimeFormat | undefined;
 
   /** @param locale a BCP 47 tag */
   constructor(
@@ -24,17 +25,25 @@ export class TreeTimeFormat {
     return new TreeTimeFormat(nowMs, this.locale);
   }
 
-  /** Unix ms as `Apr 17, 18:12`, or as `Apr 17, 2024` if that is long ago. */
+  /** Unix ms as `18:12 UTC, Apr 17` for a day, then as `Apr 17, 18:12 UTC`, and at last as `Apr 17, 2024 UTC`. */
   short(timeMs: number): string {
     const ageMs = this.nowMs() - timeMs;
-    // This computer's clock may be behind.
-    const isRecent = ageMs > -dayMs && ageMs <= maxAgeWithoutYearMs;
-    return (isRecent ? this.minute : this.day).format(timeMs);
+    // A sidebar of default width cuts off the end, and without its zone a recent time can seem to lie in the future.
+    if (Math.abs(ageMs) < dayMs) {
+      const clockTime = new Date(timeMs).toISOString().slice(11, 16);
+      return vscode.l10n.t('{0} UTC, {1}', clockTime, this.date.format(timeMs));
+    }
+    const needsYear = ageMs < 0 || ageMs > maxAgeWithoutYearMs;
+    return vscode.l10n.t('{0} UTC', (needsYear ? this.day : this.minute).format(timeMs));
   }
 
   /** Unix ms as `2026-04-17 18:12:07 UTC`. */
   long(timeMs: number): string {
     return `${new Date(timeMs).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+  }
+
+  private get date(): Intl.DateTimeFormat {
+    return (this.dateFormat ??= new Intl.DateTimeFormat(this.locale, date));
   }
 
   private get day(): Intl.DateTimeFormat {

@@ -162,9 +162,7 @@ function streamItem(
       ? vscode.l10n.t('unknown')
       : vscode.l10n.t('{0} or later', time.long(lastEventTime));
   const kind = vscode.l10n.t(streamKinds[stream.kind].name);
-  // Fits beside an HSM id in a sidebar of default width.
-  const short =
-    lastEventTime === undefined ? none : vscode.l10n.t('{0} UTC', time.short(lastEventTime));
+  const short = lastEventTime === undefined ? none : time.short(lastEventTime);
   const hsm = parent.connection.facts
     .of(parent.cluster)
     ?.hsms.find(({ id }) => id === stream.name && stream.kind === 'hsm');

@@ -133,7 +133,7 @@ describe('the tree with data from DescribeClusters', () => {
     );
   });
 
-  it('gives the time of a last event for 300 days, also across New Year, and then its year', async () => {
+  it('puts a last event’s time first for a day, keeps it for 300 days, also across New Year, and then gives its year', async () => {
     const nowMs = Date.UTC(2027, 0, 1, 1, 15);
     const ages = { 'hsm-a': 3 * hourMs, 'hsm-b': 300 * dayMs, 'hsm-c': 301 * dayMs };
     for (const [hsm, ageMs] of Object.entries(ages))
@@ -141,7 +141,7 @@ describe('the tree with data from DescribeClusters', () => {
     const { prod, row, rows } = await openTree(nowMs);
     assert.deepEqual(
       (await rows(await row(id, prod))).slice(1).map(({ item }) => item.description),
-      ['Dec 31, 22:15 UTC', 'Mar 7, 01:15 UTC', 'Mar 6, 2026 UTC'],
+      ['22:15 UTC, Dec 31', 'Mar 7, 01:15 UTC', 'Mar 6, 2026 UTC'],
     );
   });
 

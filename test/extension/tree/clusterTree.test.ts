@@ -44,7 +44,7 @@ describe('the tree of clusters', () => {
     const { row, rows } = treeOf({ sample: new SampleSource() }, settings);
     const [cluster] = await rows(await row('Sample cluster'));
     const newest = (await rows(cluster)).find(({ label }) => label.startsWith('hsm-'));
-    assert.match(newest?.item.description as string, /^Apr 17, \d\d:\d\d UTC/);
+    assert.match(newest?.item.description as string, /^\d\d:\d\d UTC, Apr 17/);
   });
 
   it('shows an endpoint that an environment variable sets', async () => {

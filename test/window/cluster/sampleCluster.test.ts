@@ -41,7 +41,10 @@ describe('the sample cluster in the window', () => {
     assert.equal(streams.length, 4);
     const hsms = streams.filter(({ label }) => label.startsWith('hsm-'));
     for (const { description } of hsms)
-      assert.match(description, /^(ended · )?\w{3} \d+, [\d:]{4,5} UTC( · [\w-]+)?$/);
+      assert.match(
+        description,
+        /^(ended · \w{3} \d+, [\d:]{5} UTC|[\d:]{5} UTC, \w{3} \d+ · [\w-]+)$/,
+      );
     const certificates = streams.filter(({ description }) => description === 'certificates');
     assert.deepEqual(
       certificates.map(({ label }) => label),
