@@ -62,10 +62,18 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
 /** Whether it is a body that reports an error and names the HSM, often inside quotes or tags. */
 function isFailedResponse({ isInRequest, depth, value }: RecordMember): boolean {
   if (isInRequest !== true || depth > 0) return false;
-  const words = value.split(/\\"|[<> ]/);
-  // The name counts neither in a path nor in an email address.
-  const prose = words.filter((word) => !/[/@]/.test(word)).join(' ');
-  return hasHsmName(prose) && isErrorText(words.join(' '));
+  const parts = value.split(/\\"|[<>]/);
+  const text = parts.join(' ');
+  if (!isErrorText(text)) return false;
+  // A JSON object is judged as a record in turn, and not shown whole.
+  if (value.startsWith('{')) return hasHsmName(text);
+  return hsmInSentence.test(text) || parts.some(isErrorAboutHsm);
+}
+
+/** The name may be part of a word, as in `hsm-1`, but not of a path or an email address. */
+function isErrorAboutHsm(text: string): boolean {
+  const words = text.split(' ').filter((word) => !/[/@]/.test(word));
+  return hasHsmName(words.join(' ')) && isErrorText(text);
 }
 
 /** Whether it is a line or an error of the client, or a message or error about the HSM. */

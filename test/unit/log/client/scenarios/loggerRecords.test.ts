@@ -62,6 +62,9 @@ describe('the body of a JSON record', () => {
     '"HSM connection failed"',
     '[{"error":"HSM connection failed"}]',
     '<h1>HSM connection failed</h1>',
+    '<h1>Upstream hsm-signer:8443 connection refused</h1>',
+    '{"error":"Failed to load /opt/cloudhsm/lib/libcloudhsm_pkcs11.so"}',
+    '{"error":"HSM/PKCS11 operation failed"}',
     '{"error":"HsmUnavailableError"}',
     '{"message":"Signing failed (HSM)"}',
     '{"component":"hsm","error":"connection failed"}',
@@ -77,6 +80,8 @@ describe('the body of a JSON record', () => {
       '<Order><Item>HSM licence</Item><Card>4111</Card></Order>',
       '[{"description":"HSM key","card":"4111"}]',
       '<title>Error</title><pre>Cannot GET /hsm/favicon.ico</pre>',
+      '[{"user":"hsm_user","otp":"Kvwxq83","status":"failed"}]',
+      '<login><user>hsm_user</user><otp>Kvwxq83</otp><onError>fail</onError></login>',
     ])
       assertRows({ ...head, status: 404, body: text }, ['(message not shown)']);
   });
