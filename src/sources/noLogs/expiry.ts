@@ -46,7 +46,9 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   const gone = findGoneEvent({ ...read, streams });
   if (gone !== undefined && gone.timeMs >= keptFromMs) {
     const time = formatMinute(gone.timeMs);
-    const sentence = isEmpty
+    // A stream that was created after the range has a later last event.
+    const isLastOfAll = isEmpty && streams.length === read.streams.length;
+    const sentence = isLastOfAll
       ? l10n.t('The last event was at {0}, and has expired.', time)
       : l10n.t('The last event of {0} was at {1}, and has expired.', gone.stream, time);
     return { sentence, cause: 'last event' };

@@ -58,6 +58,18 @@ describe('the sentence on expired events', () => {
       );
     });
 
+  it('names the stream of a last event if another was created after the period', () => {
+    const streams = [
+      { cluster, name: 'hsm-a', creationTime: ago(100), lastEventTime: ago(90) },
+      { cluster, name: 'hsm-b', creationTime: ago(70), lastEventTime: ago(60) },
+    ];
+    const read = { streams, range: { from: ago(99), to: ago(80) }, firstMs: Infinity, nowMs };
+    assert.equal(
+      describeExpiry(read, 365)?.sentence,
+      'The last event of hsm-a was at 2026-10-06 12:00 UTC, and has expired.',
+    );
+  });
+
   it('is worth saying of an empty period, even if a later time was not read', () => {
     const read = { streams: [], range: { ...allTime, to: ago(40) }, isPartial: true, nowMs };
     assert.equal(isWorthExplaining({ ...read, firstMs: ago(1) }), true);
