@@ -14,6 +14,8 @@ export interface RecordMessage {
 
 /** Text to which nothing may be appended: JSON, several lines, or a record of the SDK. */
 const ownStructure = /^\{(?![\w@$])|[\r\n][^\r\n]|\] ThreadId\(|liquidSecurity /;
+/** The start of a JSON object inside a JSON string, such as `{\"error`. */
+const escapedObject = /^\{(?: |\\[nrt])*\\"/;
 /** More would not fit in a row, and each is compared with the whole message. */
 export const maxAppended = 8;
 
@@ -62,18 +64,10 @@ function isShown(member: RecordMember, main: RecordMember | undefined): boolean 
 /** Whether it is a body that reports an error and names the HSM, often inside quotes or tags. */
 function isFailedResponse({ isInRequest, depth, value }: RecordMember): boolean {
   if (isInRequest !== true || depth > 0) return false;
-  const parts = value.split(/\\"|[<>]/);
-  const text = parts.join(' ');
-  if (!isErrorText(text)) return false;
-  // A JSON object is judged as a record in turn, and not shown whole.
-  if (value.startsWith('{')) return hasHsmName(text);
-  return hsmInSentence.test(text) || parts.some(isErrorAboutHsm);
-}
-
-/** The name may be part of a word, as in `hsm-1`, but not of a path or an email address. */
-function isErrorAboutHsm(text: string): boolean {
-  const words = text.split(' ').filter((word) => !/[/@]/.test(word));
-  return hasHsmName(words.join(' ')) && isErrorText(text);
+  const words = value.split(/\\"|[<> ]/);
+  // A JSON object is judged as a record in turn. Other text is shown whole, so a path or an email address is not enough.
+  const counted = escapedObject.test(value) ? words : words.filter((word) => !/[/@]/.test(word));
+  return hasHsmName(counted.join(' ')) && isErrorText(words.join(' '));
 }
 
 /** Whether it is a line or an error of the client, or a message or error about the HSM. */

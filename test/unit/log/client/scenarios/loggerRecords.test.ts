@@ -64,7 +64,9 @@ describe('the body of a JSON record', () => {
     '<h1>HSM connection failed</h1>',
     '<h1>Upstream hsm-signer:8443 connection refused</h1>',
     '{"error":"Failed to load /opt/cloudhsm/lib/libcloudhsm_pkcs11.so"}',
-    '{"error":"HSM/PKCS11 operation failed"}',
+    '{\n  "error": "HSM/PKCS11 operation failed"\n}',
+    'Connection to "hsm-1" failed',
+    '<Error><Code>HsmUnavailable</Code><Message>Signing failed</Message></Error>',
     '{"error":"HsmUnavailableError"}',
     '{"message":"Signing failed (HSM)"}',
     '{"component":"hsm","error":"connection failed"}',
@@ -80,8 +82,8 @@ describe('the body of a JSON record', () => {
       '<Order><Item>HSM licence</Item><Card>4111</Card></Order>',
       '[{"description":"HSM key","card":"4111"}]',
       '<title>Error</title><pre>Cannot GET /hsm/favicon.ico</pre>',
-      '[{"user":"hsm_user","otp":"Kvwxq83","status":"failed"}]',
-      '<login><user>hsm_user</user><otp>Kvwxq83</otp><onError>fail</onError></login>',
+      "{'url': '/hsm/login', 'otp': 'Kvwxq83', 'status': 'failed'}",
+      '{user=bob@hsm.example, otp=Kvwxq83, status=failed}',
     ])
       assertRows({ ...head, status: 404, body: text }, ['(message not shown)']);
   });
