@@ -17,7 +17,6 @@ import {
 } from './eventRequest';
 import { connectionOptions } from '../connection/connectionOptions';
 import { findAbsenceOfSearch, printAbsence } from '../connection/absenceNote';
-import type { Absence } from '../../sources/noLogs/absence';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
 import { searchWarnings, buildSearchQuery, validateFilters, filterOptions } from './searchOptions';
@@ -90,12 +89,13 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
   };
   let sinceMs = (now: number): number => (count === 0 ? now : rangeAt(now).from);
   let dropKnown = (entries: readonly PrintedEvent[]) => entries;
-  let expiry: Absence | undefined;
+  let isRetentionNamed = false;
   if (count === undefined) {
     printRange(args, io, request.range);
     // Only about `--since`. Whether the log has any event is known once the backlog is read.
-    expiry = await findAbsenceOfSearch(request, start, signal);
-    if (expiry?.cause === 'retention') printAbsence(io, expiry);
+    const absence = await findAbsenceOfSearch(request, start, signal);
+    isRetentionNamed = absence?.cause === 'retention';
+    if (isRetentionNamed) printAbsence(io, absence);
   } else if (count > 0) {
     const range = { from: resolved.range.from, to: request.range.to };
     printRange(args, io, range);
@@ -146,7 +146,7 @@ async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<Comm
     },
     onBacklogEnd() {
       if (count !== undefined || printer.count > 0) return;
-      quietNote = describeQuiet(request, expiry?.cause === 'retention').then((sentence) => {
+      quietNote = describeQuiet(request, isRetentionNamed).then((sentence) => {
         if (printer.count === 0 && !signal.aborted) printNote(io, sentence);
       });
     },
