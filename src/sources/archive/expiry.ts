@@ -1,9 +1,8 @@
 /** Follows a log group's retention from reading to reading, to know which events have expired. */
 import * as path from 'node:path';
-import { dayMs } from '../../log/time/units';
 import { type CacheFiles, ifMissing, readWholeText } from '../cache/cacheFiles';
 import { HumanError } from '../humanError';
-import { type KnownStream, shortestRetentionDays } from '../model/logGroup';
+import { type KnownStream, surelyKeptFromMs } from '../model/logGroup';
 import { type LogSource, readFirstPage } from '../model/logSource';
 import { endOfTimeMs } from '../model/timeRange';
 
@@ -77,7 +76,7 @@ export async function findOldestKept(
   { nowMs, unreadFromMs }: { readonly nowMs: number; readonly unreadFromMs: number },
   signal: AbortSignal | undefined,
 ): Promise<number> {
-  let oldest = Math.floor(nowMs - shortestRetentionDays * dayMs);
+  let oldest = Math.floor(surelyKeptFromMs(nowMs));
   let failures = 0;
   for (const stream of streams) {
     if (oldest <= unreadFromMs) break;

@@ -1,8 +1,8 @@
 /** Asks AWS why a reading found no events, or none at the start of its range. */
 import * as l10n from '@vscode/l10n';
-import { dayMs, hourMs } from '../../log/time/units';
+import { hourMs } from '../../log/time/units';
 import { HumanError } from '../humanError';
-import { type Cluster, type KnownStream, shortestRetentionDays } from '../model/logGroup';
+import { type Cluster, type KnownStream, surelyKeptFromMs } from '../model/logGroup';
 import { listAllStreams, type LogSource, lookUpStream, readFirstPage } from '../model/logSource';
 import {
   describeExpiry,
@@ -127,7 +127,7 @@ async function findFirstEvent(
     const page = await readFirstPage(source, stream, signal, options).catch(ifHumanError);
     // A search needs no permission to read a stream.
     if (page === undefined) return { firstMs, isPartial: true };
-    const mayBeExpired = (stream.lastEventTime ?? nowMs) < nowMs - shortestRetentionDays * dayMs;
+    const mayBeExpired = (stream.lastEventTime ?? nowMs) < surelyKeptFromMs(nowMs);
     isRestExpired ||= page.length === 0 && mayBeExpired;
     firstMs = Math.min(firstMs, page[0]?.timestamp ?? Infinity);
   }

@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { formatUtc } from '../../log/time/moments';
 import { dayMs, hourMs, type MsRange, msToUsecs } from '../../log/time/units';
-import { type KnownStream, shortestRetentionDays } from '../model/logGroup';
+import { type KnownStream, shortestRetentionDays, surelyKeptFromMs } from '../model/logGroup';
 
 /** Some streams, and what was read of them. Times are Unix ms. */
 export interface StreamsRead {
@@ -46,11 +46,12 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   const gone = findGoneEvent({ ...read, streams });
   if (gone !== undefined && gone.timeMs >= keptFromMs) {
     const time = formatMinute(gone.timeMs);
+    const name = printable(gone.stream, 520);
     // A stream that was created after the range has a later last event.
     const isLastOfAll = isEmpty && streams.length === read.streams.length;
     const sentence = isLastOfAll
       ? l10n.t('The last event was at {0}, and has expired.', time)
-      : l10n.t('The last event of {0} was at {1}, and has expired.', gone.stream, time);
+      : l10n.t('The last event of {0} was at {1}, and has expired.', name, time);
     return { sentence, cause: 'last event' };
   }
   // A cache has older events, and CloudWatch takes days to delete those that are past the retention.
@@ -65,14 +66,20 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   return { sentence: l10n.t(sentence, retentionDays, formatMinute(untilMs)), cause: 'retention' };
 }
 
+interface GoneEvent {
+  readonly stream: string;
+  readonly timeMs: number;
+}
+
 /** For a range without events: the newest event that AWS lists as a stream's last, although all that was read is later. */
-function findGoneEvent({ streams, range, firstMs, isPartial, nowMs }: StreamsRead) {
+function findGoneEvent(read: StreamsRead): GoneEvent | undefined {
+  const { streams, range, firstMs, isPartial, nowMs } = read;
   if (isPartial === true || firstMs < range.to) return undefined;
   let newest = { stream: '', timeMs: 0 };
   for (const { name, lastEventTime: timeMs = 0 } of streams)
     if (timeMs > newest.timeMs && timeMs < firstMs - minExpiredMs)
-      newest = { stream: printable(name, 520), timeMs };
-  const isOld = newest.timeMs > 0 && newest.timeMs < nowMs - shortestRetentionDays * dayMs;
+      newest = { stream: name, timeMs };
+  const isOld = newest.timeMs > 0 && newest.timeMs < surelyKeptFromMs(nowMs);
   return isOld ? newest : undefined;
 }
 
