@@ -10,6 +10,8 @@ import {
 
 /** One stream's events, sorted by time and then arrival. */
 export class EventLog {
+  /** The time of the oldest event that has expired, Unix ms. */
+  firstExpired: number | undefined;
   /** The time of the newest event that has expired, Unix ms. */
   lastExpired = -Infinity;
   private readonly events: LogEvent[] = [];
@@ -35,6 +37,7 @@ export class EventLog {
   /** Removes the events before a time, as the retention period does. */
   expire(before: number): void {
     const expired = this.events.splice(0, this.indexOf(keyAtTime(before)));
+    this.firstExpired ??= expired[0]?.timestamp;
     this.lastExpired = expired.at(-1)?.timestamp ?? this.lastExpired;
   }
 

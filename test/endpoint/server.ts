@@ -37,6 +37,8 @@ export interface EndpointOptions extends Partial<Account> {
   readonly pageLimits?: Partial<PageLimits>;
   /** How long it takes until an event counts in the list of streams. Default: an hour. */
   readonly listLagMs?: number;
+  /** Lists the oldest event that is left as a stream's first. Default: its very first, even if that has expired. */
+  readonly movesFirstEvent?: boolean;
   /** Other keys get `UnrecognizedClientException`. Default: accept any key. */
   readonly accessKeyIds?: readonly string[];
   /** Answers from `storeIn` the signature's region. Default: from `store`, whatever the region. */
@@ -126,6 +128,7 @@ export async function startEndpoint(options: EndpointOptions = {}): Promise<Endp
       queries,
       now,
       listLagMs: options.listLagMs ?? 3_600_000,
+      movesFirstEvent: options.movesFirstEvent ?? false,
       pageLimits,
       searchesByStream: dialect.streamsInTurn ?? false,
       emptyPage,

@@ -6,7 +6,7 @@ import { invalidParameter } from '../serviceError';
 import { sequenceToken } from '../sequenceToken';
 import type { LogStream as StoredStream } from '../store';
 import { askedLogGroup } from './askedLogGroup';
-import type { Operation } from './operation';
+import type { Operation, OperationContext } from './operation';
 
 /** Still returned, but always zero for streams since June 2019. */
 const NO_STORED_BYTES = { storedBytes: 0 };
@@ -19,13 +19,10 @@ export const describeLogStreams: Operation = (input, context): DescribeLogStream
   }
   const group = askedLogGroup(input, context);
   const owner = ownerOf(context.account, group);
-  const { now, listLagMs } = context;
   const page = listPage(
     [...group.streams.values()]
       .filter(({ name }) => name.startsWith(prefix ?? ''))
-      .map((stream) =>
-        describe(owner, group.name, stream, listLagMs === 0 ? Infinity : now - listLagMs),
-      ),
+      .map((stream) => describe(owner, group.name, stream, context)),
     {
       operation: 'DescribeLogStreams',
       place: ({ logStreamName: name = '', lastEventTimestamp = 0 }) => ({
@@ -48,15 +45,15 @@ function describe(
   account: Account,
   groupName: string,
   stream: StoredStream,
-  asOf: number,
+  { now, listLagMs, movesFirstEvent }: OperationContext,
 ): LogStream {
-  const times = stream.events.asOf(asOf);
-  // AWS goes on listing a last event that has expired.
-  const { lastExpired } = stream.events;
+  const times = stream.events.asOf(listLagMs === 0 ? Infinity : now - listLagMs);
+  // AWS seems to go on listing the times of events that have expired, but does not document it.
+  const { firstExpired, lastExpired } = stream.events;
   return {
     logStreamName: stream.name,
     creationTime: stream.creationTime,
-    firstEventTimestamp: times?.first,
+    firstEventTimestamp: movesFirstEvent ? times?.first : (firstExpired ?? times?.first),
     lastEventTimestamp: times?.last ?? (lastExpired === -Infinity ? undefined : lastExpired),
     lastIngestionTime: times?.ingested,
     uploadSequenceToken: sequenceToken(stream),

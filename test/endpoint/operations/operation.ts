@@ -15,6 +15,7 @@ export interface OperationContext {
   /** Unix ms. */
   readonly now: number;
   readonly listLagMs: number;
+  readonly movesFirstEvent: boolean;
   readonly pageLimits: PageLimits;
   /** FilterLogEvents returns one stream after another. */
   readonly searchesByStream: boolean;

@@ -45,6 +45,19 @@ describe('log streams of the endpoint', () => {
     assert.equal(stream.lastIngestionTime, 3500);
   });
 
+  it('keep the times of their first and last event after those have expired', async () => {
+    const { store } = fixture.endpoint;
+    const events = [1000, 2000, 3000].map((timestamp) => ({ timestamp, message: 'm' }));
+    store.seed(GROUP, 'hsm-a', events);
+
+    for (const before of [1500, 2500, 3500]) {
+      store.group(GROUP).streams.get('hsm-a')!.events.expire(before);
+      const [stream] = (await list({ logGroupName: GROUP })).logStreams ?? [];
+
+      assert.deepEqual([stream?.firstEventTimestamp, stream?.lastEventTimestamp], [1000, 3000]);
+    }
+  });
+
   it('have no event times while they have no events', async () => {
     await create('hsm-a');
 
