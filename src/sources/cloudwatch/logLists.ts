@@ -113,6 +113,7 @@ export class LogLists {
     const streamsIn = ({ logStreams = [] }: DescribeLogStreamsResponse) =>
       logStreams.flatMap((stream): LogStream | [] => {
         const { logStreamName: name, arn, creationTime, lastIngestionTime } = stream;
+        const firstEventTime = stream.firstEventTimestamp;
         if (name === undefined) return [];
         if (arn !== undefined) this.reportArn(arn);
         const derivedArn = cluster.arn === undefined ? undefined : logStreamArn(cluster.arn, name);
@@ -121,6 +122,7 @@ export class LogLists {
           name,
           kind: streamKind(name, cluster.name),
           arn: arn ?? derivedArn,
+          ...(firstEventTime !== undefined && { firstEventTime }),
           lastEventTime: stream.lastEventTimestamp,
           ...(creationTime !== undefined && { creationTime }),
           ...(lastIngestionTime !== undefined && { lastIngestionTime }),

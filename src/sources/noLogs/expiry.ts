@@ -19,7 +19,10 @@ export interface StreamsRead {
 
 export interface Expiry {
   readonly sentence: string;
-  /** What shows it. A last event that is listed but gone may have expired under an earlier, shorter retention. */
+  /**
+   * What the sentence names: where the kept events begin, or a last event that is listed but gone. That one may have
+   * expired under an earlier, shorter retention.
+   */
   readonly cause: 'retention' | 'last event';
 }
 
@@ -28,6 +31,12 @@ export interface Expiry {
  * stream is created a moment before its first event.
  */
 const minExpiredMs = hourMs;
+
+/**
+ * How far the oldest event can be from the end of a retention that was never changed. CloudWatch takes up to three
+ * days to delete an event (API Reference, PutRetentionPolicy), and an idle HSM logs only once a day.
+ */
+const retentionSlackMs = 3 * dayMs;
 
 /**
  * Says which events of a range have expired; undefined if none is known to have.
@@ -46,6 +55,14 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   );
   const keptFromMs = nowMs - retentionDays * dayMs;
   const gone = findGoneEvent({ ...read, streams });
+  // A tail that finds no event gives its own start as `firstMs`, which is later than every listed event.
+  const isOldestKnown = read.isPartial !== true && firstMs <= lastMs;
+  if (isOldestKnown && firstMs > keptFromMs + retentionSlackMs) {
+    // The retention may have been raised. If no stream outlived a last event that is gone, that event says more.
+    const afterMs = Math.max(keptFromMs, gone?.timeMs ?? 0);
+    const later = streams.filter(({ lastEventTime = 0 }) => lastEventTime > afterMs);
+    if (later.some((stream) => hasLostEvents(stream, read))) return describeOldest(firstMs);
+  }
   if (gone !== undefined && gone.timeMs >= keptFromMs) {
     const time = formatMinute(gone.timeMs);
     const name = printable(gone.stream, 520);
@@ -60,11 +77,27 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   const hasExpired = ({ creationTime = Infinity }: KnownStream): boolean =>
     untilMs - Math.max(creationTime, from) > minExpiredMs;
   if (gone === undefined && !streams.some(hasExpired)) return undefined;
+  if (isOldestKnown && firstMs < keptFromMs - retentionSlackMs) return describeOldest(firstMs);
   const sentence =
     retentionDays === 1
       ? 'The log group keeps events for 1 day, so those before {1} have expired.'
       : 'The log group keeps events for {0} days, so those before {1} have expired.';
   return { sentence: l10n.t(sentence, retentionDays, formatMinute(untilMs)), cause: 'retention' };
+}
+
+/** Whether AWS lists a first event for a stream that is gone, and the range reaches into the time that was lost. */
+function hasLostEvents(stream: KnownStream, { range, firstMs, nowMs }: StreamsRead): boolean {
+  const { kind, firstEventTime = Infinity } = stream;
+  // Certificates are logged so seldom that weeks without an event are normal.
+  if (kind === 'certificates' || firstEventTime >= range.to) return false;
+  const untilMs = Math.min(firstMs, surelyKeptFromMs(nowMs));
+  return untilMs - Math.max(firstEventTime, range.from) > minExpiredMs;
+}
+
+/** For a log that does not begin where its retention ends. */
+function describeOldest(firstMs: number): Expiry {
+  const sentence = 'The oldest event that is left is from {0}. Earlier ones have expired.';
+  return { sentence: l10n.t(sentence, formatMinute(firstMs)), cause: 'retention' };
 }
 
 interface GoneEvent {

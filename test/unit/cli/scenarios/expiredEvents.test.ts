@@ -7,6 +7,7 @@ import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 
 const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
 const expired = /keeps events for 30 days, so those before [\d :-]+ UTC have expired\./;
+const oldest = /The oldest event that is left is from ([\d :-]+) UTC\. Earlier ones have expired\./;
 
 const commands: readonly (readonly string[])[] = [
   ['fetch'],
@@ -132,7 +133,7 @@ describe('the note on expired events', () => {
       const stderrOf = async (...period: readonly string[]): Promise<string> =>
         (await run([...command, ...period])).stderr;
       assert.match(await stderrOf('--since', '100d', '--until', '80d'), gone);
-      assert.doesNotMatch(await stderrOf('--since', '100d'), /expired/);
+      assert.match(await stderrOf('--since', '100d'), oldest);
       assert.doesNotMatch(await stderrOf('--since', '80d', '--until', '70d'), /expired/);
     }
   });
@@ -193,6 +194,96 @@ describe('the note on expired events', () => {
       assert.match((await run(['decode', ...search])).stderr, expired);
     } finally {
       await folder.remove();
+    }
+  });
+});
+
+/** Stores the events that a retention of 8 days has left, and raises it to 90. */
+function seedRaised(endpoint: Endpoint, lives: HsmLives): void {
+  seedLives(endpoint, group, lives);
+  applyRetention(endpoint, group, 8);
+  applyRetention(endpoint, group, 90);
+}
+
+describe('the note on expired events, after the retention was raised', () => {
+  let endpoint: Endpoint;
+  const { run } = useGroupEndpoint(group, (started) => (endpoint = started));
+  const of90Days = /keeps events for 90 days, so those before/;
+
+  function formatFirstEvent(): string {
+    const first = endpoint.store.group(group).streams.get('hsm-aaaaaaaaaaa')!.events.at(0)!;
+    return new Date(first.timestamp).toISOString().slice(0, 16).replace('T', ' ');
+  }
+
+  for (const command of commands) {
+    it(`names the oldest event once in ${command.join(' ')}, unless the period is after the loss @slow`, async () => {
+      seedRaised(endpoint, { a: [130, 0] });
+      for (const since of ['120d', '60d']) {
+        const { code, stderr } = await run([...command, '--since', since]);
+        assert.deepEqual([code, oldest.exec(stderr)?.[1]], [0, formatFirstEvent()], stderr);
+        assert.equal(stderr.split('expired').length - 1, 1, stderr);
+      }
+      assert.doesNotMatch((await run([...command, '--since', '7d'])).stderr, /expired/);
+    });
+  }
+
+  it('names the oldest event for a period among the lost days, in which an HSM was replaced @slow', async () => {
+    seedRaised(endpoint, { a: [130, 0], b: [130, 40] });
+    for (const command of [['fetch'], ['count', '--by', 'hsm'], ['search', '--failed'], ['tail']]) {
+      const { stderr } = await run([...command, '--since', '60d', '--until', '30d']);
+      assert.equal(oldest.exec(stderr)?.[1], formatFirstEvent(), stderr);
+    }
+  });
+
+  it('names the retention to someone who may only search', async () => {
+    seedRaised(endpoint, { a: [130, 0] });
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    assert.match((await run(['search', '--failed', '--since', '120d'])).stderr, of90Days);
+  });
+
+  it('names the retention instead of asking a fifth stream @slow', async () => {
+    seedRaised(endpoint, { a: [130, 0], b: [130, 0], c: [130, 0], d: [130, 0], e: [130, 0] });
+    assert.match((await run(['search', '--failed', '--since', '120d'])).stderr, of90Days);
+    const reads = endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents');
+    assert.equal(reads.length, 4);
+  });
+
+  it('does not take the start of a tail for an event', async () => {
+    seedRaised(endpoint, { a: [130, 40] });
+    const { stderr } = await run(['tail', '--since', '120d', '--until', '2h']);
+    assert.match(stderr, /The last event was at/);
+    assert.doesNotMatch(stderr, oldest);
+  });
+
+  it('names the oldest event of a cache that was filled before the retention was shortened @slow', async () => {
+    const folder = await temporaryFolder('cloudhsm-expired');
+    try {
+      seedRaised(endpoint, { a: [130, 0] });
+      const cached = ['summary', '--cache', folder.path];
+      await run(cached);
+      const firstEvent = formatFirstEvent();
+      applyRetention(endpoint, group, 3);
+      const { stderr } = await run([...cached, '--since', '60d']);
+      assert.equal(oldest.exec(stderr)?.[1], firstEvent, stderr);
+    } finally {
+      await folder.remove();
+    }
+  });
+});
+
+describe('the note on expired events, if AWS lists the oldest event that is left as the first', () => {
+  let endpoint: Endpoint;
+  const { run } = useGroupEndpoint(group, (started) => (endpoint = started), {
+    movesFirstEvent: true,
+  });
+
+  it('names only the retention, because nothing shows that it was raised @slow', async () => {
+    seedRaised(endpoint, { a: [130, 0] });
+    for (const command of [['fetch'], ['summary'], ['search', '--failed']]) {
+      const stderrOf = async (since: string): Promise<string> =>
+        (await run([...command, '--since', since])).stderr;
+      assert.match(await stderrOf('120d'), /keeps events for 90 days, so those before/);
+      assert.doesNotMatch(await stderrOf('60d'), /expired/);
     }
   });
 });

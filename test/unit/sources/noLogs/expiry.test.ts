@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
-import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
+import { clusterFromLogGroup, type KnownStream } from '../../../../src/sources/model/logGroup';
 import { allTime } from '../../../../src/sources/model/timeRange';
-import { describeExpiry, isWorthExplaining } from '../../../../src/sources/noLogs/expiry';
+import {
+  describeExpiry,
+  isWorthExplaining,
+  type StreamsRead,
+} from '../../../../src/sources/noLogs/expiry';
 
 const nowMs = Date.UTC(2027, 0, 4, 12);
 const ago = (days: number): number => nowMs - days * 86_400_000;
@@ -46,9 +50,16 @@ describe('the sentence on expired events', () => {
     assert.match(ofOneDay!, /for 1 day, so those before 2027-01-03 12:00/);
   });
 
-  it('ends at the oldest event that a cache still has', () => {
-    const sentence = sentenceOf({ created: 60, listedLast: 0, first: 45, since: 50 }, 30);
-    assert.match(sentence!, /those before 2026-11-20 12:00 UTC have expired/);
+  it('ends at the oldest event that a cache still has, and names no days if that is over three days earlier', () => {
+    const cached = { created: 60, listedLast: 0, since: 50 };
+    assert.equal(
+      sentenceOf({ ...cached, first: 33 }, 30),
+      'The log group keeps events for 30 days, so those before 2026-12-02 12:00 UTC have expired.',
+    );
+    assert.equal(
+      sentenceOf({ ...cached, first: 33.5 }, 30),
+      'The oldest event that is left is from 2026-12-02 00:00 UTC. Earlier ones have expired.',
+    );
   });
 
   for (const retentionDays of [30, 400, Infinity])
@@ -112,4 +123,75 @@ describe('the sentence on expired events', () => {
   ];
   for (const [name, reading] of unexpired)
     it(`says nothing of ${name}`, () => assert.equal(sentenceOf(reading, 30), undefined));
+});
+
+describe('the sentence on expired events, after a retention of 8 days was raised', () => {
+  const oldest =
+    'The oldest event that is left is from 2026-12-27 12:00 UTC. Earlier ones have expired.';
+  const of90Days =
+    'The log group keeps events for 90 days, so those before 2026-10-06 12:00 UTC have expired.';
+
+  /** A stream as AWS lists it, by the days ago of its first and last event. */
+  function listed(first: number, last: number): KnownStream {
+    const times = { firstEventTime: ago(first), lastEventTime: ago(last) };
+    return { cluster, name: 'hsm-a', kind: 'hsm', creationTime: ago(first), ...times };
+  }
+
+  function period(since: number, until?: number): Pick<StreamsRead, 'range'> {
+    return { range: { from: ago(since), to: until === undefined ? allTime.to : ago(until) } };
+  }
+
+  function sentenceAfterRaise(changes: Partial<StreamsRead>, days = 90): string | undefined {
+    const read = { streams: [listed(200, 0)], ...period(120), firstMs: ago(8), nowMs };
+    return describeExpiry({ ...read, ...changes }, days)?.sentence;
+  }
+
+  it('names the oldest event for each period that reaches into the lost days, whatever the retention is now', () => {
+    for (const days of [14, 90, 400, Infinity])
+      for (const range of [{ range: allTime }, period(120), period(60, 30), period(9)])
+        assert.equal(sentenceAfterRaise(range, days), oldest);
+  });
+
+  it('names the retention while the oldest event is at most three days later', () => {
+    assert.equal(sentenceAfterRaise({ firstMs: ago(87) }), of90Days);
+    assert.match(sentenceAfterRaise({ firstMs: ago(86.9) })!, /^The oldest event/);
+  });
+
+  it('names a last event that is gone only if no stream that lost events has outlived it', () => {
+    const replaced = { ...listed(100, 40), name: 'hsm-b' };
+    const lost = period(60, 30);
+    assert.equal(sentenceAfterRaise({ ...lost, streams: [replaced, listed(200, 0)] }), oldest);
+    assert.equal(
+      sentenceAfterRaise({ ...lost, streams: [replaced, listed(8, 0)] }),
+      'The last event of hsm-b was at 2026-11-25 12:00 UTC, and has expired.',
+    );
+  });
+
+  const unproven: readonly [string, Partial<StreamsRead>][] = [
+    ['older events may not have been read', { isPartial: true }],
+    ['only certificates are gone', { streams: [{ ...listed(200, 0), kind: 'certificates' }] }],
+    [
+      'only the stream’s creation is earlier',
+      { streams: [{ ...listed(8, 0), creationTime: ago(200) }] },
+    ],
+    [
+      'the cluster had no HSM where the retention ends',
+      { streams: [listed(200, 100), listed(8, 0)] },
+    ],
+    ['a tail gives its own start', { streams: [listed(200, 40)], firstMs: nowMs }],
+  ];
+  for (const [name, changes] of unproven)
+    it(`names the retention if ${name}`, () => assert.equal(sentenceAfterRaise(changes), of90Days));
+
+  const unexpired: readonly [string, Partial<StreamsRead>][] = [
+    ['a period after the loss', period(7)],
+    ['a period that begins a moment before the oldest event', period(8.01)],
+    [
+      'a period between a stream’s creation and its first event',
+      { ...period(55, 45), streams: [{ ...listed(40, 0), creationTime: ago(60) }] },
+    ],
+    ['the last day, which every retention keeps', { ...period(0.5), firstMs: ago(0.1) }],
+  ];
+  for (const [name, changes] of unexpired)
+    it(`says nothing of ${name}`, () => assert.equal(sentenceAfterRaise(changes), undefined));
 });
