@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../../log/text/printable';
-import { connectionLabel, formatSetting } from '../../model/connection';
+import { type AwsConnection, connectionLabel, formatSetting } from '../../model/connection';
 import { type ErrorNature, HumanError } from '../../humanError';
 import {
   type AwsError,
@@ -277,7 +277,34 @@ interface PolicyKind {
   readonly owner: string;
   /** Whether it is the caller's own, so that an Allow helps unless there is a Deny. */
   readonly isOwn?: true;
+  readonly denyHint?: DenyHint;
 }
+
+/** A common purpose of a Deny, which the caller can meet by changing the connection. */
+interface DenyHint {
+  /** The actions that such a Deny would refuse first. Any other comes after events were read with that connection. */
+  readonly actions: RegExp;
+  readonly describe: (connection: AwsConnection) => string;
+}
+
+const regionHint: DenyHint = {
+  actions: /^logs:(?!StartLiveTail$)/,
+  describe: (connection) =>
+    l10n.t(
+      'Such a policy often forbids a region. If your cluster is not in {0}, change {1}.',
+      connection.region,
+      formatSetting(connection, 'region'),
+    ),
+};
+
+const mfaHint: DenyHint = {
+  actions: /^sts:|^logs:(?!StartLiveTail$)/,
+  describe: (connection) =>
+    l10n.t(
+      'Such a policy often requires MFA. If it does, change {0} to one that signs in with MFA.',
+      formatSetting(connection, 'profile'),
+    ),
+};
 
 /** Source: IAM User Guide, "Troubleshoot access denied error messages". */
 const policyKinds: readonly PolicyKind[] = [
@@ -285,6 +312,7 @@ const policyKinds: readonly PolicyKind[] = [
     pattern: /^service control policy/i,
     name: 'A service control policy',
     owner: 'an administrator of your AWS organization',
+    denyHint: regionHint,
   },
   {
     pattern: /^resource control policy/i,
@@ -318,6 +346,7 @@ const policyKinds: readonly PolicyKind[] = [
     name: 'An identity-based policy',
     owner: 'the IAM administrator of your user or role',
     isOwn: true,
+    denyHint: mfaHint,
   },
 ];
 
@@ -346,11 +375,15 @@ function explainDenial(given: AwsError, call: AwsCall): ErrorAdvice {
   const policy = findRefusingPolicy(error.message);
   if (policy === undefined) return { message: advice, remedy: 'editConnection', summary };
   const refusingPolicy = l10n.t(policy.name);
-  const sentence = policy.isDeny
-    ? '{0} denies {1} on {2}. To have that policy changed, ask {3}.'
-    : '{0} does not allow {1} on {2}. To have that policy changed, ask {3}.';
-  const message = l10n.t(sentence, refusingPolicy, action, resource, l10n.t(policy.owner));
-  return { message, remedy: 'retry', summary: { ...summary, refusingPolicy } };
+  const refusal = policy.isDeny ? '{0} denies {1} on {2}.' : '{0} does not allow {1} on {2}.';
+  const hint = policy.isDeny && policy.denyHint?.actions.test(action) ? policy.denyHint : undefined;
+  const message = [
+    l10n.t(refusal, refusingPolicy, action, resource),
+    ...(hint === undefined ? [] : [hint.describe(call.connection)]),
+    l10n.t('To have that policy changed, ask {0}.', l10n.t(policy.owner)),
+  ].join(' ');
+  const remedy = hint === undefined ? 'retry' : 'editConnection';
+  return { message, remedy, summary: { ...summary, refusingPolicy } };
 }
 
 /** What AWS refused. */

@@ -20,11 +20,12 @@ describe('a command that a service control policy refuses @slow', () => {
     ['streams', 'DescribeLogStreams'],
     ['fetch', 'GetLogEvents'],
   ] as const) {
-    it(`names the policy in ${command}, and neither another profile nor an account`, async () => {
+    it(`names the policy and --region in ${command}, and neither another profile nor an account`, async () => {
       refuse(operation);
       const { code, stderr } = await run([command]);
       assert.equal(code, 1);
       assert.match(stderr, new RegExp(`A service control policy denies logs:${operation} on`));
+      assert.match(stderr, /If your cluster is not in us-east-1, change --region\./);
       assert.doesNotMatch(stderr, /profile|credentials|111122223333/);
     });
   }
@@ -36,5 +37,6 @@ describe('a command that a service control policy refuses @slow', () => {
       stdout,
       /^Not tested[^]*A service control policy denies cloudtrail:LookupEvents .* your AWS organization/m,
     );
+    assert.doesNotMatch(stdout, /--region/);
   });
 });

@@ -24,7 +24,6 @@ function explainReason(reason: string, { role = 'reader', stream = 'hsm-b' } = {
 
 describe('a refusal that names a kind of policy', () => {
   for (const [kind, owner] of [
-    ['service control policy', 'an administrator of your AWS organization'],
     ['resource control policy', 'an administrator of the AWS organization that owns the resource'],
     ['VPC endpoint policy', 'the network administrator who owns the endpoint'],
     ['permissions boundary', 'the IAM administrator of your user or role'],
@@ -67,6 +66,52 @@ describe('a refusal that names a kind of policy', () => {
       const { message, summary } = explainReason(reason);
       assert.ok(message.startsWith(`${name} denies ${action}`), message);
       assert.equal(summary?.refusingPolicy, name);
+    });
+  }
+
+  it('suggests another region after a Deny in a service control policy', () => {
+    const { message, remedy } = explainReason(explicit('service control policy'));
+    assert.equal(
+      message,
+      `A service control policy denies ${action} on ${readCall.logGroup}. Such a policy often forbids a region. If your cluster is not in ${plain.region}, change the region of connection "${plain.name}". To have that policy changed, ask an administrator of your AWS organization.`,
+    );
+    assert.equal(remedy, 'editConnection');
+  });
+
+  it('suggests a profile with MFA after a Deny in an identity-based policy', () => {
+    const { message, remedy } = explainReason('with an explicit deny in an identity-based policy');
+    assert.equal(
+      message,
+      `An identity-based policy denies ${action} on ${readCall.logGroup}. Such a policy often requires MFA. If it does, change the profile of connection "${plain.name}" to one that signs in with MFA. To have that policy changed, ask the IAM administrator of your user or role.`,
+    );
+    assert.equal(remedy, 'editConnection');
+  });
+
+  it('suggests no other region if a service control policy only lacks an Allow', () => {
+    const { message, remedy } = explainReason(implicit('service control policy'));
+    assert.equal(
+      message,
+      `A service control policy does not allow ${action} on ${readCall.logGroup}. To have that policy changed, ask an administrator of your AWS organization.`,
+    );
+    assert.equal(remedy, 'retry');
+  });
+
+  for (const [denied, hints] of [
+    ['logs:DescribeLogGroups', ['requires MFA', 'forbids a region']],
+    ['sts:AssumeRole', ['requires MFA', undefined]],
+    ['logs:StartLiveTail', [undefined, undefined]],
+    ['kms:Decrypt', [undefined, undefined]],
+    ['cloudtrail:LookupEvents', [undefined, undefined]],
+    ['cloudhsm:DescribeClusters', [undefined, undefined]],
+  ] as const) {
+    it(`offers to edit the connection after a Deny of ${denied} only with a hint that fits`, () => {
+      for (const [at, kind] of ['an identity-based', 'a service control'].entries()) {
+        const { message, remedy } = explain(
+          `User: x is not authorized to perform: ${denied} with an explicit deny in ${kind} policy`,
+        );
+        assert.equal(/Such a policy often ([^.]*)/.exec(message)?.[1], hints[at]);
+        assert.equal(remedy, hints[at] === undefined ? 'retry' : 'editConnection');
+      }
     });
   }
 
