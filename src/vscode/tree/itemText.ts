@@ -25,15 +25,18 @@ export class TreeTimeFormat {
     return new TreeTimeFormat(nowMs, this.locale);
   }
 
-  /** Unix ms as `18:12 UTC, Apr 17` for a day, then as `Apr 17, 18:12 UTC`, and at last as `Apr 17, 2024 UTC`. */
+  /** Unix ms as `18:12 UTC, Apr 17` on that day, then as `Apr 17, 18:12 UTC`, and at last as `Apr 17, 2024 UTC`. */
   short(timeMs: number): string {
-    const ageMs = this.nowMs() - timeMs;
-    // A sidebar of default width cuts off the end, and without its zone a recent time can seem to lie in the future.
-    if (Math.abs(ageMs) < dayMs) {
+    const nowMs = this.nowMs();
+    // A sidebar of default width cuts off the end. Today's time can seem to lie in the future without its zone, and
+    // yesterday's without its day.
+    if (Math.floor(timeMs / dayMs) === Math.floor(nowMs / dayMs)) {
       const clockTime = new Date(timeMs).toISOString().slice(11, 16);
       return vscode.l10n.t('{0} UTC, {1}', clockTime, this.date.format(timeMs));
     }
-    const needsYear = ageMs < 0 || ageMs > maxAgeWithoutYearMs;
+    const ageMs = nowMs - timeMs;
+    // Around midnight, a clock that is a little behind makes the newest event tomorrow's.
+    const needsYear = ageMs < -dayMs || ageMs > maxAgeWithoutYearMs;
     return vscode.l10n.t('{0} UTC', (needsYear ? this.day : this.minute).format(timeMs));
   }
 

@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
 import { dayMs, hourMs } from '../../../src/log/time/units';
 import { CloudWatchSource } from '../../../src/sources/cloudwatch/cloudWatchSource';
+import { TreeTimeFormat } from '../../../src/vscode/tree/itemText';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { useShortBackoff } from '../../fixtures/shortBackoff';
 import { labels, treeOf } from './treeRows';
@@ -133,7 +134,17 @@ describe('the tree with data from DescribeClusters', () => {
     );
   });
 
-  it('puts a last event’s time first for a day, keeps it for 300 days, also across New Year, and then gives its year', async () => {
+  it('puts a last event’s time first only on the same day in UTC', () => {
+    const midnightMs = Date.UTC(2027, 0, 4);
+    const formatAt = (nowMs: number, timeMs: number): string =>
+      new TreeTimeFormat(() => nowMs, 'en').short(timeMs);
+    assert.equal(formatAt(midnightMs + dayMs - 1, midnightMs), '00:00 UTC, Jan 4');
+    assert.equal(formatAt(midnightMs, midnightMs - 1), 'Jan 3, 23:59 UTC');
+    // This computer's clock is a little behind.
+    assert.equal(formatAt(midnightMs - 1, midnightMs), 'Jan 4, 00:00 UTC');
+  });
+
+  it('keeps a last event’s time for 300 days, also across New Year, and then gives its year', async () => {
     const nowMs = Date.UTC(2027, 0, 1, 1, 15);
     const ages = { 'hsm-a': 3 * hourMs, 'hsm-b': 300 * dayMs, 'hsm-c': 301 * dayMs };
     for (const [hsm, ageMs] of Object.entries(ages))
@@ -141,7 +152,7 @@ describe('the tree with data from DescribeClusters', () => {
     const { prod, row, rows } = await openTree(nowMs);
     assert.deepEqual(
       (await rows(await row(id, prod))).slice(1).map(({ item }) => item.description),
-      ['22:15 UTC, Dec 31', 'Mar 7, 01:15 UTC', 'Mar 6, 2026 UTC'],
+      ['Dec 31, 22:15 UTC', 'Mar 7, 01:15 UTC', 'Mar 6, 2026 UTC'],
     );
   });
 
