@@ -68,8 +68,10 @@ export class RawLogLenses implements vscode.CodeLensProvider {
         ? []
         : [link(`$(warning) ${plainLabel(stream.notice, 400)}`, 'cloudhsm.openNewerEvents')];
     if (eventCount === 0 && missing === undefined) {
-      const why = checkLogsLink(uri);
-      return at(0, ...(notices.length > 0 ? notices : [emptyLogLabel(stream), ...why, newer]));
+      // The sentence on expiry leaves no room for this link, so the status bar has it then.
+      const why = stream.expiry === undefined ? checkLogsLink(uri) : undefined;
+      const row = [emptyLogLabel(stream), why, newer].filter((part) => part !== undefined);
+      return at(0, ...(notices.length > 0 ? notices : row));
     }
     // The links need two rows in a window of 1,280 pixels. A notice fills one, and a click on it fetches newer events.
     const upperRow = notices.length > 0 ? notices : [...older, newer];
@@ -101,16 +103,19 @@ function emptyLogLabel({ isRange, expiry }: FetchedDocument): vscode.Command {
   return { title: expiry ?? none, command: '' };
 }
 
-function checkLogsLink(stream: vscode.Uri): readonly vscode.Command[] {
+/** Undefined for the sample, which has nothing to check. */
+export function checkLogsLink(stream: vscode.Uri): vscode.Command | undefined {
   const { connection = sampleConnectionName, logGroup = '' } = parseStreamUri(stream) ?? {};
-  if (connection === sampleConnectionName) return [];
+  if (connection === sampleConnectionName) return undefined;
   const title = `$(checklist) ${vscode.l10n.t('Why Are There No Logs?')}`;
-  return [commandLink(title, 'cloudhsm.checkLogs', { connection, logGroup })];
+  return commandLink(title, 'cloudhsm.checkLogs', { connection, logGroup });
 }
 
 /** The label of a log that has no older events to fetch. */
 function wholeLogLabel({ isRange, hasOlder, expiry }: FetchedDocument): readonly vscode.Command[] {
-  if (expiry !== undefined) return [{ title: expiry, command: '' }];
+  // The whole sentence would push the links out of sight.
+  if (expiry !== undefined)
+    return [{ title: vscode.l10n.t('Older events have expired.'), tooltip: expiry, command: '' }];
   if (isRange) return [{ title: vscode.l10n.t('All events of the range are here.'), command: '' }];
   return hasOlder ? [] : [{ title: vscode.l10n.t('The stream begins here.'), command: '' }];
 }

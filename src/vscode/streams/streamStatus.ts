@@ -2,8 +2,9 @@ import * as vscode from 'vscode';
 import { streamScheme } from '../addresses/schemes';
 import { commandLink } from '../platform/commandIds';
 import { plainLabel } from '../ui/plainLabel';
+import { tellScreenReader } from '../ui/screenReader';
 import { clusterFindingsLink } from './clusterFindingsLink';
-import type { FetchedLookup } from './rawLogLenses';
+import { checkLogsLink, type FetchedLookup } from './rawLogLenses';
 
 /** VS Code drops the lenses of a longer document. */
 const maxLensLines = 300_000;
@@ -16,16 +17,25 @@ export class StreamStatus implements vscode.Disposable {
   );
   private readonly older = createItem('older', vscode.l10n.t('CloudHSM: Older Events'));
   private readonly findings = createItem('findings', vscode.l10n.t('CloudHSM: Cluster’s Findings'));
+  private readonly expired = createItem('expired', vscode.l10n.t('CloudHSM: Expired Events'));
+  private readonly items = [this.incomplete, this.older, this.findings, this.expired];
+  /** The URIs of the open tabs of which a screen reader was told why they are empty. */
+  private readonly announced = new Set<string>();
   private readonly subscription: vscode.Disposable;
 
-  /** @param onDidChange fires when more was fetched */
+  /**
+   * @param onDidChange fires when more was fetched
+   * @param onDidClose fires when a stream's last tab has closed
+   */
   constructor(
     private readonly fetched: FetchedLookup,
     onDidChange: vscode.Event<unknown>,
+    onDidClose: vscode.Event<vscode.Uri>,
   ) {
     this.incomplete.backgroundColor = new vscode.ThemeColor('statusBarItem.warningBackground');
     this.subscription = vscode.Disposable.from(
       onDidChange(() => this.update()),
+      onDidClose((uri) => this.announced.delete(uri.toString())),
       vscode.window.onDidChangeActiveTextEditor(() => this.update()),
       vscode.workspace.onDidChangeTextDocument(({ document }) => {
         if (document.uri.scheme === streamScheme) this.update();
@@ -35,14 +45,14 @@ export class StreamStatus implements vscode.Disposable {
   }
 
   dispose(): void {
-    vscode.Disposable.from(this.subscription, this.incomplete, this.older, this.findings).dispose();
+    vscode.Disposable.from(this.subscription, ...this.items).dispose();
   }
 
   private update(): void {
     const document = vscode.window.activeTextEditor?.document;
     const stream = document && this.fetched(document.uri);
     if (document === undefined || stream === undefined) {
-      for (const item of [this.incomplete, this.older, this.findings]) item.hide();
+      for (const item of this.items) item.hide();
       return;
     }
     const { t } = vscode.l10n;
@@ -59,6 +69,20 @@ export class StreamStatus implements vscode.Disposable {
       tooltip: t('This tab has only the newest events of its stream.'),
     });
     showLink(this.findings, lineCount > maxLensLines, clusterFindingsLink(uri));
+    if (stream.eventCount === 0 && stream.expiry !== undefined) this.showExpiry(uri, stream.expiry);
+    else this.expired.hide();
+  }
+
+  /** Says why a tab is empty. It leads to the check, because expiry does not say why nothing was logged since. */
+  private showExpiry(uri: vscode.Uri, sentence: string): void {
+    const { t } = vscode.l10n;
+    const link = checkLogsLink(uri);
+    const title = `$(info) ${t('Events have expired')}`;
+    const tooltip = `${plainLabel(sentence, 400)} ${t('Click to check why there are no logs.')}`;
+    showLink(this.expired, true, link && { ...link, title, tooltip });
+    if (this.announced.has(uri.toString())) return;
+    this.announced.add(uri.toString());
+    tellScreenReader(() => sentence);
   }
 }
 

@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
+import { dayMs, minuteMs } from '../../../src/log/time/units';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { applyRetention, seedLives } from '../../fixtures/cluster/expiringGroup';
+import { avoidMidnight } from '../../host/avoidMidnight';
+import { skipWithoutBundledFonts } from '../../host/chromium';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
 import { rowMenu } from '../treeActions';
+import { changeSettings } from '../userSettings';
 import { useWindow } from '../useWindow';
 
 const ClusterId = 'cluster-abcdefghij2';
@@ -14,6 +18,7 @@ const silent = 'hsm-bbbbbbbbbbb';
 const replaced = 'hsm-ccccccccccc';
 const added = 'hsm-ddddddddddd';
 const expired = /The log group keeps events for 30 days, so those before [\d :-]+ UTC have expired/;
+const oldest = /The oldest event that is left is from [\d :-]+ UTC\. Earlier ones have expired/;
 
 describe('a cluster whose older events have expired', () => {
   let endpoint: Endpoint;
@@ -43,6 +48,12 @@ describe('a cluster whose older events have expired', () => {
   const window = useWindow(() => ({ size: { width: 1280, height: 800 }, settings: settings() }));
   const explorer = new ExplorerPage(window);
   const lenses = (): Locator => window().page.locator('.codelens-decoration:visible');
+  const shortLens = (tooltip: RegExp): Locator =>
+    lenses().getByTitle(tooltip).getByText('Older events have expired.');
+  const statusItem = (): Locator =>
+    window()
+      .page.locator('.part.statusbar')
+      .getByRole('button', { name: /Events have expired/ });
   const emptyTable = (text: string | RegExp): Locator =>
     explorer.page.locator('.empty', { hasText: text });
 
@@ -52,6 +63,32 @@ describe('a cluster whose older events have expired', () => {
     await window().expandTreeRow(ClusterId);
     await window().treeRow(replaced);
   }
+
+  async function openRawStream(name: string): Promise<void> {
+    await rowMenu(window(), name, 'Open Stream as Raw Text');
+    await window().waitForEditor(name);
+  }
+
+  async function readLinks(): Promise<readonly string[]> {
+    return (await lenses().locator('a').allInnerTexts()).map((text) => text.trim());
+  }
+
+  async function assertEndsBeforeMinimap(link: string): Promise<void> {
+    const { x, width } = (await lenses().getByText(link).first().boundingBox())!;
+    const minimap = (await window().page.locator('.minimap:visible').boundingBox())!;
+    assert.ok(x + width <= minimap.x, `“${link}” ends at ${x + width}, after ${minimap.x}`);
+  }
+
+  it('begins the time of yesterday’s event with its day in the tree', async () => {
+    await avoidMidnight(minuteMs);
+    const timestamp = Math.floor(Date.now() / dayMs) * dayMs - minuteMs;
+    const ingestionTime = timestamp - dayMs; // so that the list has it even just after midnight
+    endpoint.store.seed(logGroup, added, [{ timestamp, ingestionTime, message: 'Time: ' }]);
+    await showStreams();
+    const rows = await window().treeRows();
+    assert.match(rows.find(({ label }) => label === added)!.description, /^\w{3} \d+, 23:59 UTC/);
+    await takePicture(window(), 'yesterday-tree');
+  });
 
   it('has times in UTC in the tree, and says that the events of an ended stream have expired', async () => {
     await showStreams();
@@ -63,24 +100,63 @@ describe('a cluster whose older events have expired', () => {
     await takePicture(window(), 'expired-tree');
   });
 
-  it('says in one row of links why a raw stream is empty, and leads to the check', async () => {
+  it('says in one row of links why a raw stream is empty, and leads to the check from the status bar', async () => {
     await showStreams();
     await rowMenu(window(), replaced, 'Open Stream as Raw Text');
     await lenses().getByText(expired).waitFor();
     assert.equal(await lenses().count(), 1);
-    assert.deepEqual(
-      (await lenses().locator('a').allInnerTexts()).map((text) => text.trim()),
-      ['Why Are There No Logs?', 'Fetch newer events'],
-    );
+    assert.deepEqual(await readLinks(), ['Fetch newer events']);
+    await statusItem().waitFor();
+    assert.deepEqual(await window().notifications(), []);
     await takePicture(window(), 'expired-raw');
-    await lenses().getByText('Why Are There No Logs?').click();
+    await statusItem().click();
     await window().page.locator('.tab.active', { hasText: 'Preview' }).waitFor();
+    await statusItem().waitFor({ state: 'hidden' });
+  });
+
+  it('says why a raw stream is empty without CodeLens, and tells a screen reader once for each tab', async () => {
+    const spoken = { 'editor.codeLens': false, 'editor.accessibilitySupport': 'on' };
+    await changeSettings(window(), { ...settings(), ...spoken });
+    const toast = window().page.locator('.notification-toast');
+    await showStreams();
+    for (const name of [replaced, silent]) {
+      await openRawStream(name);
+      await window().notification(expired);
+      assert.match((await statusItem().getAttribute('aria-label')) ?? '', expired);
+      await window().runCommand('Notifications: Clear All Notifications');
+      await toast.waitFor({ state: 'detached' });
+    }
+    await openRawStream(busy);
+    await statusItem().waitFor({ state: 'hidden' });
+    await window().page.locator('.tab', { hasText: replaced }).click();
+    await statusItem().waitFor();
+    await window().runCommand('View: Close All Editors');
+    await statusItem().waitFor({ state: 'hidden' });
+    assert.deepEqual(await window().notifications(), []);
+    await openRawStream(replaced);
+    await window().notification(expired);
+  });
+
+  it('keeps the links above a raw stream in sight at 1,280 pixels', async function () {
+    skipWithoutBundledFonts(this);
+    await changeSettings(window(), { ...settings(), 'editor.minimap.enabled': true });
+    await showStreams();
+    await openRawStream(busy);
+    await window().goToLine(1);
+    await shortLens(expired).waitFor();
+    await lenses().getByText('none failed').waitFor();
+    await assertEndsBeforeMinimap('Open log decoded');
+    await openRawStream(replaced);
+    await lenses().getByText(expired).waitFor();
+    await assertEndsBeforeMinimap('Fetch newer events');
   });
 
   it('does not call the events of a new stream expired', async () => {
     await showStreams();
     await rowMenu(window(), added, 'Open Stream as Raw Text');
     await lenses().getByText('The stream has no events.').waitFor();
+    assert.deepEqual(await readLinks(), ['Why Are There No Logs?', 'Fetch newer events']);
+    assert.equal(await statusItem().count(), 0);
     await rowMenu(window(), added, 'Open Stream Decoded');
     await emptyTable('No audit events found in this stream.').waitFor();
   });
@@ -90,9 +166,28 @@ describe('a cluster whose older events have expired', () => {
     await rowMenu(window(), busy, 'Open Stream as Raw Text');
     await window().waitForEditor(busy);
     await window().goToLine(1);
-    await lenses().getByText(expired).waitFor();
+    await shortLens(expired).waitFor();
     assert.equal(await lenses().getByText('begins here').count(), 0);
     await takePicture(window(), 'expired-beginning');
+  });
+
+  it('names the oldest event of a raw and a decoded stream after the retention was raised', async () => {
+    applyRetention(endpoint, logGroup, 8);
+    applyRetention(endpoint, logGroup, 90);
+    await showStreams();
+    await openRawStream(busy);
+    await window().goToLine(1);
+    await shortLens(oldest).waitFor();
+    assert.match(await window().hover('CN_LOGIN', 5), /log(?:s|ged) in/i);
+    await takePicture(window(), 'raised-raw');
+    await rowMenu(window(), busy, 'Open Stream Decoded');
+    await explorer.waitForCoverage('32 events');
+    await explorer.find('since:50d until:40d');
+    await emptyTable(oldest).waitFor();
+    await explorer.waitForCoverage('Events have expired');
+    await takePicture(window(), 'raised-decoded');
+    await explorer.find('since:7d');
+    await explorer.waitForCoverage('None missing');
   });
 
   it('says why a decoded stream is empty', async () => {
