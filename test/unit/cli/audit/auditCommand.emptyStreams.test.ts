@@ -231,5 +231,6 @@ describe('the audit of an HSM whose stream has no events @slow', () => {
     const { code, stdout } = await run(['audit', '--fail-on', 'medium']);
     assert.deepEqual([code, countListRequests()], [0, 1]);
     assert.match(stdout, /^CloudHSM lists hsm-bbbbbbbbbbb, which has no log stream/m);
+    assert.match(stdout, /The HSM may be new, or its stream may have been deleted\./);
   });
 });

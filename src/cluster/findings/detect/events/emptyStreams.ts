@@ -129,7 +129,7 @@ function noteStreamless(hsms: readonly string[]): readonly string[] {
   if (hsms.length === 0) return [];
   const sentence =
     hsms.length === 1
-      ? 'CloudHSM lists {0}, which has no log stream and was not audited. A new HSM gets one with its first event.'
-      : 'CloudHSM lists {0}, which have no log streams and were not audited. A new HSM gets one with its first event.';
+      ? 'CloudHSM lists {0}, which has no log stream and was not audited. The HSM may be new, or its stream may have been deleted.'
+      : 'CloudHSM lists {0}, which have no log streams and were not audited. The HSMs may be new, or their streams may have been deleted.';
   return [l10n.t(sentence, formatHsmNames(hsms))];
 }
