@@ -111,7 +111,7 @@ function evidenceError(): HumanError {
 function changedExportError(): HumanError {
   return new HumanError(
     l10n.t(
-      'this command reads it, and it has a line that no other input holds any longer: a log was removed or shortened, or the line was edited. Replacing it would lose that line. Give --output a file outside the folder of the logs.',
+      'this command reads it, and it has a line that no other input holds any longer: a log was removed or shortened, the line was edited, or an upgrade has changed how a log is read. Replacing it would lose that line. Move this export out of the folder of the logs, and run the command again.',
     ),
   );
 }

@@ -13,6 +13,7 @@ import {
 import { readFile } from 'node:fs/promises';
 import { devNull } from 'node:os';
 import * as path from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands } from '../../../../src/cli/commands';
 import type { Endpoint } from '../../../endpoint/server';
@@ -212,7 +213,7 @@ describe('--output', () => {
       writeFileSync(pathOf('logs/a.log'), logins(2));
       assert.match(
         (await decode('logs/events.csv')).stderr,
-        /no other input holds.*outside the folder/,
+        /no other input holds.*a log was removed or shortened.*Move this export out of the folder/,
       );
     });
 
@@ -258,6 +259,19 @@ describe('--output', () => {
         }
       });
     }
+
+    it('is kept until it is moved away, if 0.14.0 wrote it from a compressed log of log4js @slow', async () => {
+      const released = path.join(projectRoot, 'test/fixtures/released/clientExports');
+      const log = readFileSync(path.join(released, 'log4js.log'));
+      writeFileSync(pathOf('logs/log4js.log.gz'), gzipSync(log));
+      cpSync(path.join(released, '0.14.0-compressed.csv'), pathOf('logs/events.csv'));
+      const content = read('logs/events.csv');
+      const { code, stderr } = await decode('logs/events.csv');
+      assert.deepEqual([code, read('logs/events.csv')], [2, content]);
+      assert.match(stderr, /an upgrade has changed.*Move this export out of the folder/);
+      renameSync(pathOf('logs/events.csv'), pathOf('events.csv'));
+      assert.equal((await decode('logs/events.csv')).code, 0);
+    });
 
     for (const format of ['csv', 'ndjson'])
       it(`is kept as ${format} if a log is gone whose line has the number and time of another’s @slow`, async () => {
