@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
-import { dayMs, hourMs } from '../../../src/log/time/units';
+import { dayMs, hourMs, secondMs } from '../../../src/log/time/units';
+import { until } from '../../host/until';
 import { askCompanion } from '../companionRequest';
 import { takePicture } from '../pictures';
 import { labCluster, TabLab } from './tabLab';
@@ -20,6 +21,7 @@ describe('an explorer that stays open for days', () => {
     await lab.showStreams();
     await explorer.open(labCluster);
     await explorer.waitForCoverage(/^16 events.*None missing/);
+    const nextSecondMs = (Math.floor(Date.now() / secondMs) + 1) * secondMs;
     await recentDay.first().waitFor();
     try {
       const before = fetches();
@@ -33,6 +35,9 @@ describe('an explorer that stays open for days', () => {
       }
       assert.equal(fetches(), before);
 
+      // With a wrong clock, the cache dates a read by the Date header, which has whole seconds. A read in the same second
+      // as the first would look older than that one, and its events would show only after another reload.
+      await until('the second after the first read', () => Date.now() >= nextSecondMs);
       lab.deliver(1, 2);
       await note.getByRole('button', { name: 'Reload Events' }).click();
       await explorer.waitForCoverage(/^18 events(?!.*Later events)/);
