@@ -3,7 +3,9 @@ import type { Endpoint } from '../../../endpoint/server';
 import { applyRetention, type HsmLives, seedLives } from '../../../fixtures/cluster/expiringGroup';
 import { seedScript } from '../../../fixtures/cluster/seededScript';
 import { temporaryFolder } from '../../../host/temporaryFolder';
+import { until } from '../../../host/until';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
+import { runCommand } from '../fakeIo';
 
 const group = '/aws/cloudhsm/cluster-2kzrxm4nwde';
 const expired = /keeps events for 30 days, so those before [\d :-]+ UTC have expired\./;
@@ -250,8 +252,18 @@ describe('the note on expired events, after the retention was raised', () => {
 
   it('does not take the start of a tail for an event', async () => {
     seedRaised(endpoint, { a: [130, 40] });
-    const { stderr } = await run(['tail', '--since', '120d', '--until', '2h']);
-    assert.match(stderr, /The last event was at/);
+    const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
+    let interrupt = (): void => undefined;
+    const onInterrupt = (interrupted: () => void) => {
+      interrupt = interrupted;
+      return () => undefined;
+    };
+    const tail = runCommand(['tail', group, '--since', '120d', ...connection], {}, { onInterrupt });
+    await until('the tail has begun', () =>
+      endpoint.requests.some(({ operation }) => /StartLiveTail|FilterLogEvents/.test(operation)),
+    ).finally(() => interrupt());
+    const { stderr } = await tail;
+    assert.match(stderr, of90Days);
     assert.doesNotMatch(stderr, oldest);
   });
 
