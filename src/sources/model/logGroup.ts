@@ -78,7 +78,7 @@ export interface LogStream {
   readonly name: string;
   readonly kind: 'hsm' | 'certificates' | 'other';
   readonly arn: string | undefined;
-  /** Unix ms. If no event is that old, the stream's first ones have expired. */
+  /** Unix ms. The first event that AWS lists, which may have expired. */
   readonly firstEventTime?: number;
   /** Unix ms. Only a hint: it can lag by over an hour, and be missing although there are events. */
   readonly lastEventTime: number | undefined;

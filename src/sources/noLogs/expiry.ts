@@ -58,7 +58,8 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   // A tail that finds no event gives its own start as `firstMs`, which is later than every listed event.
   const isOldestKnown = read.isPartial !== true && firstMs <= lastMs;
   if (isOldestKnown && firstMs > keptFromMs + retentionSlackMs) {
-    // The retention may have been raised. If no stream outlived a last event that is gone, that event says more.
+    // The retention may have been raised. A stream's expired last event is named instead, because the days after it
+    // may have had no HSM, unless a stream that logged later has lost events too.
     const afterMs = Math.max(keptFromMs, gone?.timeMs ?? 0);
     const later = streams.filter(({ lastEventTime = 0 }) => lastEventTime > afterMs);
     if (later.some((stream) => hasLostEvents(stream, read))) return describeOldest(firstMs);
