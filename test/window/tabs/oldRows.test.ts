@@ -21,7 +21,7 @@ describe('an explorer that stays open for days', () => {
     await lab.showStreams();
     await explorer.open(labCluster);
     await explorer.waitForCoverage(/^16 events.*None missing/);
-    const nextSecondMs = (Math.floor(Date.now() / secondMs) + 1) * secondMs;
+    const laterSecondMs = (Math.floor(Date.now() / secondMs) + 2) * secondMs;
     await recentDay.first().waitFor();
     try {
       const before = fetches();
@@ -36,8 +36,9 @@ describe('an explorer that stays open for days', () => {
       assert.equal(fetches(), before);
 
       // With a wrong clock, the cache dates a read by the Date header, which has whole seconds. A read in the same second
-      // as the first would look older than that one, and its events would show only after another reload.
-      await until('the second after the first read', () => Date.now() >= nextSecondMs);
+      // as the first would look older than that one, and its events would show only after another reload. One more
+      // second allows for the request's duration, which is subtracted from that date.
+      await until('a later second than the first read', () => Date.now() >= laterSecondMs);
       lab.deliver(1, 2);
       await note.getByRole('button', { name: 'Reload Events' }).click();
       await explorer.waitForCoverage(/^18 events(?!.*Later events)/);
