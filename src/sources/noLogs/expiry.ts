@@ -58,8 +58,8 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   // A tail that finds no event gives its own start as `firstMs`, which is later than every listed event.
   const isOldestKnown = read.isPartial !== true && firstMs <= lastMs;
   if (isOldestKnown && firstMs > keptFromMs + retentionSlackMs) {
-    // The retention may have been raised, so name the oldest event. If a stream's last event is gone, that takes a
-    // loss in a stream that logged later, because the cluster may have had no HSM in between.
+    // The retention may have been raised: name the oldest event if a stream has lost events. If some stream's last
+    // event is gone, only streams that logged later count, because the cluster may have had no HSM in between.
     const afterMs = Math.max(keptFromMs, gone?.timeMs ?? 0);
     const later = streams.filter(({ lastEventTime = 0 }) => lastEventTime > afterMs);
     if (later.some((stream) => hasLostEvents(stream, read))) return describeOldest(firstMs);
