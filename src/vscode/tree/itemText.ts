@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
-import { dayMs } from '../../log/time/units';
+import { dayOf } from '../../cluster/series';
+import { dayMs, msToUsecs } from '../../log/time/units';
 
 const date = { month: 'short', day: 'numeric', timeZone: 'UTC' } as const;
 const time = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
@@ -30,7 +31,7 @@ export class TreeTimeFormat {
     const nowMs = this.nowMs();
     // A sidebar of default width cuts off the end. Today's time can seem to lie in the future without its zone, and
     // yesterday's without its day.
-    if (Math.floor(timeMs / dayMs) === Math.floor(nowMs / dayMs)) {
+    if (dayOf(msToUsecs(timeMs)) === dayOf(msToUsecs(nowMs))) {
       const clockTime = new Date(timeMs).toISOString().slice(11, 16);
       return vscode.l10n.t('{0} UTC, {1}', clockTime, this.date.format(timeMs));
     }
