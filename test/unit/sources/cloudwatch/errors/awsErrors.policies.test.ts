@@ -7,6 +7,7 @@ const action = 'logs:GetLogEvents';
 const implicit = (kind: string): string => `because no ${kind} allows the ${action} action`;
 const explicit = (kind: string): string => `with an explicit deny in a ${kind}`;
 const policyArn = 'arn:aws:iam::111122223333:policy/session_policy';
+const ends = ['', '.', `: ${policyArn}`, `, with policy ARN: ${policyArn}`];
 
 function explain(text: string, logStream: string = readCall.logStream): HumanError {
   const call = { ...readCall, logStream, connection: plain };
@@ -35,7 +36,7 @@ describe('a refusal that names a kind of policy', () => {
         [implicit(kind), 'does not allow'],
         [explicit(kind), 'denies'],
       ]) {
-        for (const end of ['', '.', `: ${policyArn}`, `, with policy ARN: ${policyArn}`]) {
+        for (const end of ends) {
           const { message, remedy, summary } = explainReason(`${reason}${end}`);
           assert.equal(
             message,
@@ -70,12 +71,21 @@ describe('a refusal that names a kind of policy', () => {
   }
 
   it('suggests another region after a Deny in a service control policy', () => {
-    const { message, remedy } = explainReason(explicit('service control policy'));
-    assert.equal(
-      message,
-      `A service control policy denies ${action} on ${readCall.logGroup}. Such a policy often forbids a region. If your cluster is not in ${plain.region}, change the region of connection "${plain.name}". To have that policy changed, ask an administrator of your AWS organization.`,
-    );
-    assert.equal(remedy, 'editConnection');
+    for (const end of ends) {
+      const { message, remedy, summary } = explainReason(
+        `${explicit('service control policy')}${end}`,
+      );
+      assert.equal(
+        message,
+        `A service control policy denies ${action} on ${readCall.logGroup}. Such a policy often forbids a region. If your cluster is not in ${plain.region}, change the region of connection "${plain.name}". To have that policy changed, ask an administrator of your AWS organization.`,
+      );
+      assert.equal(remedy, 'editConnection');
+      assert.deepEqual(summary, {
+        cause: 'No permission',
+        missingAction: action,
+        refusingPolicy: 'A service control policy',
+      });
+    }
   });
 
   it('suggests a profile with MFA after a Deny in an identity-based policy', () => {
@@ -88,12 +98,21 @@ describe('a refusal that names a kind of policy', () => {
   });
 
   it('suggests no other region if a service control policy only lacks an Allow', () => {
-    const { message, remedy } = explainReason(implicit('service control policy'));
-    assert.equal(
-      message,
-      `A service control policy does not allow ${action} on ${readCall.logGroup}. To have that policy changed, ask an administrator of your AWS organization.`,
-    );
-    assert.equal(remedy, 'retry');
+    for (const end of ends) {
+      const { message, remedy, summary } = explainReason(
+        `${implicit('service control policy')}${end}`,
+      );
+      assert.equal(
+        message,
+        `A service control policy does not allow ${action} on ${readCall.logGroup}. To have that policy changed, ask an administrator of your AWS organization.`,
+      );
+      assert.equal(remedy, 'retry');
+      assert.deepEqual(summary, {
+        cause: 'No permission',
+        missingAction: action,
+        refusingPolicy: 'A service control policy',
+      });
+    }
   });
 
   for (const [denied, hints] of [
