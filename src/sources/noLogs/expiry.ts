@@ -86,7 +86,7 @@ export function describeExpiry(read: StreamsRead, retentionDays: number): Expiry
   return { sentence: l10n.t(sentence, retentionDays, formatMinute(untilMs)), cause: 'retention' };
 }
 
-/** Whether AWS lists a first event for a stream that is gone, and the range reaches into the time that was lost. */
+/** Whether a stream's listed first event is gone, and the range reaches into the time that was lost. */
 function hasLostEvents(stream: KnownStream, { range, firstMs, nowMs }: StreamsRead): boolean {
   const { kind, firstEventTime = Infinity } = stream;
   // Certificates are logged so seldom that weeks without an event are normal.
