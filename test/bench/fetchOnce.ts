@@ -24,10 +24,14 @@ async function first(source: CloudWatchSource): Promise<number> {
   const folder = mkdtempSync(path.join(tmpdir(), 'cloudhsm-bench-cache-'));
   try {
     const { ranges } = openDiskCaches(folder, () => 1e10);
-    const kept: Promise<void>[] = [];
+    const kept: Promise<unknown>[] = [];
     const store: StreamStore = {
       read: () => Promise.reject(new Error('Nothing was shown before.')),
-      cachePage: (_connection, page) => kept.push(ranges.keep({ ...page, key: ['bench'] })),
+      cachePage: (_connection, page) => {
+        const caching = ranges.keep({ ...page, key: ['bench'] });
+        kept.push(caching);
+        return caching;
+      },
       extents: new LoadedExtents({ get: () => undefined, update: () => Promise.resolve() }, fail),
     };
     const { cluster, name } = streamOfBench;

@@ -1,10 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../log/collections/maps';
+import { findVanishedEvents } from '../model/knownEvents';
 import { maxDocumentCharacters, sortStoredEvents } from '../model/storedEvents';
 import { HumanError } from '../humanError';
 import type { KnownStream, StoredEvent } from '../model/logGroup';
 import type { EventCache } from '../cache/eventCache';
-import { isFileGone, mapFiles } from '../cache/cacheFiles';
+import { ifMissing, isFileGone, mapFiles } from '../cache/cacheFiles';
 import type { MsRange } from '../../log/time/units';
 import type { CoveredRange } from './gap';
 import type { FetchTarget } from './lanePlan';
@@ -95,11 +96,25 @@ export class CachingFetcher {
     });
   }
 
-  /** @param readAtMs request time by the service's clock, in Unix ms */
-  keep(stream: KnownStream, { events, range }: CoveredRange, readAtMs: number): Promise<void> {
-    return this.withPinned([stream], range, async ([target]) => {
-      await target?.cache.add(sortStoredEvents(events), range, readAtMs);
+  /**
+   * Caches a page as one segment. Cached events that it lacks have expired, and are kept. The segment begins after those
+   * that precede the page's first event, so that they need not be read or copied.
+   * @param readAtMs request time by the service's clock, in Unix ms
+   * @returns where the segment begins, in Unix ms
+   */
+  keep(stream: KnownStream, { events, range }: CoveredRange, readAtMs: number): Promise<number> {
+    const fromFirstEvent = { from: events[0]?.timestamp ?? range.to, to: range.to };
+    return this.withPinned([stream], fromFirstEvent, async ([target]) => {
+      if (target === undefined) return range.from;
+      const { cache } = target;
+      const earlierMs = (await cache.lastTimeMs(fromFirstEvent.from)) ?? -1;
+      const part = { from: Math.max(range.from, earlierMs + 1), to: range.to };
+      // Another window may have evicted them.
+      const cached = await cache.collect(fromFirstEvent).catch(ifMissing([]));
+      const expired = findVanishedEvents(events, cached);
+      await cache.add(sortStoredEvents(expired.concat(events)), part, readAtMs);
       await this.options.cache.makeRoom();
+      return part.from;
     });
   }
 

@@ -41,12 +41,12 @@ export class RangeReader {
     return new CachingFetcher(folders, { source: options.source, cache, clock, random });
   }
 
-  /** Caches a page that was read elsewhere. Throws cache errors. */
-  async keep(page: KeptPage): Promise<void> {
+  /** Caches a page that was read elsewhere, as `CachingFetcher.keep` does. Throws cache errors. */
+  async keep(page: KeptPage): Promise<number | undefined> {
     const stream = await lookUpStream(page.source, page.stream);
     // The stream was replaced after the page had been read.
-    if (page.readAtMs < (stream.creationTime ?? 0)) return;
-    await (await this.openGroupOfStream(page)).keep(stream, page, page.readAtMs);
+    if (page.readAtMs < (stream.creationTime ?? 0)) return undefined;
+    return (await this.openGroupOfStream(page)).keep(stream, page, page.readAtMs);
   }
 
   /** Throws only cache errors. Fetch errors are reported in `unread`. */

@@ -16,6 +16,7 @@ import {
   firstPageEvents,
   type StreamReadOptions,
 } from '../../sources/model/logSource';
+import { eventsInRange } from '../../sources/model/storedEvents';
 import { allTime, endOfTimeMs } from '../../sources/model/timeRange';
 import type { MsRange } from '../../log/time/units';
 import { FetchedLog, type FirstExtent } from './fetchedLog';
@@ -31,6 +32,8 @@ export class FetchedStream extends FetchedLog {
   private olderGap: FetchGap = createGap(allTime);
   /** The pagination token for the previous page; undefined to request it by time. */
   private olderToken: string | undefined;
+  /** Where a whole stream begins, in Unix ms: just after the last expired event that the cache has, or else at 0. */
+  private startMs = 0;
   private isOpen = true;
   /** Set while `checkStart` is waiting for its answer, and once it has had one. */
   private startCheck: AbortController | undefined;
@@ -158,13 +161,19 @@ export class FetchedStream extends FetchedLog {
 
   /** Loads the stream from a given time, unless the result is empty or too large (`canShow`). */
   private async restore(from: number, signal: AbortSignal, again?: MsRange): Promise<RangeRead> {
-    const read = await this.readRange({ from, to: endOfTimeMs }, signal, again);
+    const range = { from: Math.max(0, from - 1), to: endOfTimeMs };
+    const wider = await this.readRange(range, signal, again);
+    const read = { ...wider, events: eventsInRange(wider.events, from, endOfTimeMs) };
     signal.throwIfAborted();
     if (!canShow(read)) return read;
     const { events, unread } = read;
+    // A part of a stream begins at an event. A whole one begins at `startMs`, a millisecond after one.
+    const isWhole =
+      from === 0 || (events.length < wider.events.length && events[0]?.timestamp !== from);
     this.fetched = new StreamText();
-    this.fetched.addOlder(events, from === 0);
-    this.olderGap = createGap({ from: 0, to: from });
+    this.fetched.addOlder(events, isWhole);
+    this.olderGap = createGap({ from: 0, to: isWhole ? 0 : from });
+    this.startMs = from;
     this.olderToken = undefined;
     [this.missing] = unreadMessages(unread);
     this.touch();
@@ -219,9 +228,16 @@ export class FetchedStream extends FetchedLog {
   private cachePage(gap: FetchGap, side: GapSide, page: EventPage, readAt: number): void {
     const taken = takePage(gap, side, page);
     const kept = { stream: this.stream, ...taken, readAtMs: this.serviceTime(readAt) };
-    this.store.cachePage(this.address.connection, {
+    const caching = this.store.cachePage(this.address.connection, {
       ...kept,
       source: this.source(),
+    });
+    if (gap !== this.olderGap || this.hasOlder) return;
+    // Until the cache has answered, only the start of the tab's own events is known.
+    this.startMs = taken.events[0]?.timestamp ?? taken.range.to;
+    void caching.then((fromMs) => {
+      this.startMs = fromMs ?? this.startMs;
+      this.rememberExtent();
     });
   }
 
@@ -244,6 +260,7 @@ export class FetchedStream extends FetchedLog {
   /** The start of what is shown, in Unix ms. The boundary millisecond may be only partly cached. */
   private get loadedFrom(): number {
     const { high, to } = this.olderGap;
+    if (!this.hasOlder) return this.startMs;
     return high.pending.length > 0 ? to - 1 : to;
   }
 }

@@ -9,8 +9,12 @@ export interface StreamStore {
   /**
    * Caches a page in the background. A failure is not shown to the user: the page is just fetched
    * again.
+   * @returns from when the cache has only the page's events, in Unix ms; undefined if it was not cached
    */
-  readonly cachePage: (connection: string, page: Omit<KeptPage, 'key'>) => void;
+  readonly cachePage: (
+    connection: string,
+    page: Omit<KeptPage, 'key'>,
+  ) => Promise<number | undefined>;
   readonly extents: LoadedExtents;
 }
 

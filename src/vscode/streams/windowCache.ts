@@ -42,9 +42,9 @@ export function openWindowCache(
     },
     cachePage: (connection, page) => {
       const key = pinStreamKeys(connection)(page.stream);
-      open()
+      return open()
         .then(({ ranges }) => ranges.keep({ ...page, key }))
-        .catch(logError);
+        .catch((error: unknown) => void logError(error));
     },
     extents: new LoadedExtents(state, logError),
   };

@@ -15,7 +15,7 @@ import { messages, shownEvents, type StoredStream } from '../storedStreams';
 /** A store that keeps nothing. */
 const emptyStore: StreamStore = {
   read: () => Promise.reject(new Error('Nothing was kept.')),
-  cachePage: () => undefined,
+  cachePage: () => Promise.resolve(0),
   extents: new LoadedExtents(
     { get: () => undefined, update: () => Promise.resolve() },
     () => undefined,

@@ -8,7 +8,8 @@ import { allTime } from '../../../../src/sources/model/timeRange';
 
 /** An in-memory stream, ordered as in CloudWatch: by time, then by arrival. */
 export class MemorySource implements LogSource {
-  private readonly events: (StoredEvent & { readonly arrival: number })[] = [];
+  private events: (StoredEvent & { readonly arrival: number })[] = [];
+  private arrivals = 0;
   /** Pages requested. */
   requestCount = 0;
   /** Called before each page. Throw to fail the request. */
@@ -22,8 +23,13 @@ export class MemorySource implements LogSource {
     this.add(events);
   }
 
+  /** Deletes the events before a time, in Unix ms. */
+  expire(beforeMs: number): void {
+    this.events = this.events.filter(({ timestamp }) => timestamp >= beforeMs);
+  }
+
   add(events: readonly StoredEvent[]): void {
-    for (const event of events) this.events.push({ ...event, arrival: this.events.length });
+    for (const event of events) this.events.push({ ...event, arrival: this.arrivals++ });
     this.events.sort(
       (one, other) => one.timestamp - other.timestamp || one.arrival - other.arrival,
     );

@@ -29,12 +29,13 @@ export function createStreamStore(
   return {
     read: (connection, options) => reader.read({ ...options, key: [connection, 'stream'] }),
     cachePage: (connection, page) => {
-      writing = Promise.all([
-        writing,
-        reader.keep({ ...page, key: [connection, 'stream'] }).catch((error: unknown) => {
-          failures.push(error);
-        }),
-      ]).then(() => undefined);
+      const key = [connection, 'stream'];
+      const caching = reader.keep({ ...page, key }).catch((error: unknown) => {
+        failures.push(error);
+        return undefined;
+      });
+      writing = Promise.all([writing, caching]).then(() => undefined);
+      return caching;
     },
     extents: new LoadedExtents(state, (error) => failures.push(error)),
     waitForWrites: async () => {

@@ -43,7 +43,7 @@ describe('the request for the start of a short stream', () => {
       { connections: connections as Connections, allowPrompts: () => undefined },
       {
         read: () => assert.fail('Nothing is restored.'),
-        cachePage: () => undefined,
+        cachePage: () => Promise.resolve(0),
         extents: new LoadedExtents(new FakeWorkspaceState(), assert.ifError),
       },
       () => nowMs,
