@@ -108,7 +108,14 @@ export function sendSdkCommand<Answer>(
   command: SdkCommand<Answer>,
   abortSignal?: AbortSignal,
 ): Promise<Omit<Answer, '$metadata'>> {
-  return client.send(command as never, abortSignal ? { abortSignal } : {}) as Promise<Answer>;
+  const sent = client.send(command as never, abortSignal ? { abortSignal } : {}) as Promise<Answer>;
+  // The SDK ignores the signal while it waits for credentials, which can take minutes.
+  return new Promise((resolve, reject) => {
+    const abort = (): void => reject(new DOMException('Request aborted', 'AbortError'));
+    if (abortSignal?.aborted === true) abort();
+    abortSignal?.addEventListener('abort', abort);
+    void sent.then(resolve, reject).finally(() => abortSignal?.removeEventListener('abort', abort));
+  });
 }
 
 /** Turns an SDK command class into a function that sends it. */
