@@ -35,6 +35,8 @@ export function faultError(
         'ExpiredTokenException',
         'The security token included in the request is expired',
       );
+    case 'notFound':
+      return new ServiceError('ResourceNotFoundException', 'Not found.');
     case 'unrecognizedClient':
       return unrecognizedClient();
     case 'expiredPlace':

@@ -10,6 +10,8 @@ export type Fault =
   | { readonly kind: 'serviceUnavailable' }
   /** `ExpiredTokenException`, 400. */
   | { readonly kind: 'expiredToken' }
+  /** `ResourceNotFoundException`, 400, as from an endpoint that knows nothing. */
+  | { readonly kind: 'notFound' }
   /** `UnrecognizedClientException`, 400: no such access key. */
   | { readonly kind: 'unrecognizedClient' }
   /**

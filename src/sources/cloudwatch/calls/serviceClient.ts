@@ -128,8 +128,10 @@ export class ServiceClient<Api> {
   ): Promise<unknown> {
     const connection = await this.connection(opened);
     const isGone = classifyAwsError(awsErrorOf(error), connection) === 'logGroupGone';
-    const { logGroup = '' } = target;
-    const [similarGroups, whyUnlogged] = isGone
+    const { logGroup, operation } = target;
+    // The requests that explain an error name no log group, or list groups. They must start no further ones.
+    const isExplained = isGone && logGroup !== undefined && operation !== 'DescribeLogGroups';
+    const [similarGroups, whyUnlogged] = isExplained
       ? await Promise.all([
           this.findSimilarGroups?.(logGroup),
           this.options.explainUnlogged?.(logGroup),

@@ -42,3 +42,23 @@ for (const name of ['payments-prod', '/aws/cloudhsm/payments-prod', 'cluster-pro
     });
   });
 }
+
+describe('an endpoint that answers every call with ResourceNotFoundException @slow', () => {
+  let endpoint: Endpoint;
+  const { run } = useGroupEndpoint('/aws/cloudhsm/cluster-abcdefghijk', (one) => (endpoint = one));
+
+  for (const command of ['fetch', 'streams', 'audit']) {
+    it(`gets one round of requests from ${command} to explain that`, async () => {
+      // The limit ends a loop.
+      endpoint.faults.add({ kind: 'notFound' }, { next: 100 });
+      const { stderr } = await run([command]);
+      assert.match(stderr, /Log group \S+ does not exist/);
+      assert.deepEqual(endpoint.requests.map(({ operation }) => operation).sort(), [
+        'DescribeClusters',
+        'DescribeClusters',
+        'DescribeLogGroups',
+        'DescribeLogStreams',
+      ]);
+    });
+  }
+});
