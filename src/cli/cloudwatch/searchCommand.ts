@@ -127,6 +127,9 @@ export async function searchAndPrint(
         ? 'Nothing was found. --since searches further back; text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.'
         : 'Nothing was found. Text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.';
     printNote(io, l10n.t(sentence));
+    const spacing =
+      'The spacing must match too, and an HSM may put tabs before a colon. --where finds a field however it is spaced, as in --where opcode:CN_LOGIN.';
+    if (/\s:/.test(search.query.text ?? '')) printNote(io, l10n.t(spacing));
   }
   printAbsence(io, absence);
   printNote(io, ...clockSkewNotes(args, source, lookbackMs), ...describeUnsearched(result));

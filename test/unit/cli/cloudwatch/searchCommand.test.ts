@@ -137,6 +137,13 @@ describe('the search command', () => {
     assert.doesNotMatch(stderr, /--since searches/);
   });
 
+  it('names the spacing if text with a blank before a colon is not found', async () => {
+    const { stderr } = await search('--text', 'Opcode  : CN_LOGIN', ...range);
+    assert.match(stderr, /Nothing was found.*tabs before a colon\. --where finds/s);
+    assert.doesNotMatch((await search('--text', 'cn_login:', ...range)).stderr, /spacing/);
+    assert.doesNotMatch((await search('--text', ' : CN_LOGIN', ...range)).stderr, /spacing/);
+  });
+
   it('finds the events of every given stream, merged in time order @slow', async () => {
     const searchStreams = async (...names: string[]): Promise<string[]> => {
       const streamArgs = names.flatMap((name) => ['--stream', name]);
