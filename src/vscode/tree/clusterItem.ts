@@ -49,11 +49,13 @@ export function clusterItem(
 export function hsmItem({ hsm }: HsmNode): vscode.TreeItem {
   const item = new vscode.TreeItem(printable(hsm.id));
   item.iconPath = themeIcon('circuit-board', 'disabledForeground');
-  item.description = vscode.l10n.t('no log stream yet');
+  item.description = vscode.l10n.t('no log stream');
   item.tooltip = [
     printable(hsm.id),
     ...hsmTooltipLines(hsm),
-    vscode.l10n.t('This HSM has written no log stream yet: the first audit event creates it.'),
+    vscode.l10n.t(
+      'This HSM has no log stream. It may be new, or its stream may have been deleted.',
+    ),
   ].join('\n');
   setAccessibleLabel(item);
   return item;

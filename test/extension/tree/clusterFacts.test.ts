@@ -94,9 +94,11 @@ describe('the tree with data from DescribeClusters', () => {
       {
         'hsm-live': 'Mar 1, 03:12 UTC · us-east-1a',
         'hsm-gone': 'ended · Mar 1, 03:12 UTC',
-        'hsm-new': 'no log stream yet',
+        'hsm-new': 'no log stream',
       },
     );
+    const [added] = shown.filter(({ label }) => label === 'hsm-new');
+    assert.match(added!.item.tooltip as string, /may be new, or its stream may have been deleted/);
     const [live] = shown.filter(({ label }) => label === 'hsm-live');
     assert.match(
       live!.item.tooltip as string,

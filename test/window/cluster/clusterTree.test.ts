@@ -67,7 +67,7 @@ describe('the tree of clusters in the window', () => {
     await window().expandTreeRow(id);
     await waitForDescription('hsm-live', /^Mar 1, 2025 UTC · us-east-1a$/);
     await waitForDescription('hsm-gone', /^ended · Mar 1, 2025 UTC$/);
-    await waitForDescription('hsm-new', /^no log stream yet$/);
+    await waitForDescription('hsm-new', /^no log stream$/);
     await takePicture(window(), 'tree-facts');
   });
 
