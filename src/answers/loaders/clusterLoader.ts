@@ -224,7 +224,9 @@ export class ClusterLoader implements LogLoader {
         this.lookBack = undefined;
         this.rests = [];
       }
-      if (!signal.aborted && this.readAt === undefined) await this.readCached(search);
+      // The user's Cancel gives a reason, and counts as a failure.
+      const hasFailed = !signal.aborted || signal.reason instanceof HumanError;
+      if (hasFailed && this.readAt === undefined) await this.readCached(search);
       throw error;
     } finally {
       this.phase = { name: 'idle' };

@@ -21,6 +21,7 @@ import { reloadDelayMs, minReloadDelayMs, type BuildTime } from '../files/reload
 import type { SourceLogs, SourceLog } from './sourceLogs';
 import { isDeleted, SourceWatch } from '../files/sourceWatch';
 import type { DocumentOwners } from '../files/documentOwners';
+import type { TabFetches } from '../files/tabFetches';
 import { isCancellation } from '../platform/cancellation';
 import { getOrAdd } from '../../log/collections/maps';
 import { HumanError } from '../../sources/humanError';
@@ -64,6 +65,8 @@ export interface HoldRequest {
   readonly isTail: boolean;
   /** Whether to read all of a cluster, however large. */
   readonly isWhole?: boolean;
+  /** Set if a tab is blank until the logs are read. */
+  readonly tabFetches?: TabFetches | undefined;
   readonly changed: () => void;
 }
 
@@ -116,7 +119,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   readonly owners: DocumentOwners;
 
   constructor(
-    streams: StreamDocuments,
+    private readonly streams: StreamDocuments,
     private readonly sources: SourceLogs,
     private readonly explored: ExploredSources,
     private readonly columns: ColumnSetting,
@@ -318,8 +321,16 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     if (log !== undefined) return [withListings(log, this.listings?.of(source) ?? [])];
     released.signal.throwIfAborted();
     const changed = (): void => this.refreshGrown(source);
+    const isBlank = this.owners.isShown(view) && !this.documents.has(view.toString());
+    const tabFetches = isBlank ? this.streams.tabFetches : undefined;
     const held = getOrAdd(logs, source.toString(), () =>
-      this.explored.hold({ source, search, isTail: view.scheme === tailScheme, changed }),
+      this.explored.hold({
+        source,
+        search,
+        isTail: view.scheme === tailScheme,
+        tabFetches,
+        changed,
+      }),
     );
     return (await held).logs();
   }

@@ -93,7 +93,7 @@ export class SourceLogs {
 
   private async log(source: vscode.Uri): Promise<AuditLog | undefined> {
     if (parseStreamUri(source) !== undefined) {
-      return this.indexText(source, (await this.streams.open(source)).text);
+      return this.indexText(source, (await this.streams.restore(source)).text);
     }
     const open = findOpenDocument(source);
     const openLog = open && (await this.readOpen(open));

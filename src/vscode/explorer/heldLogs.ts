@@ -6,11 +6,13 @@ import { resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch
 import type { TailViewer } from '../../answers/loaders/logLoader';
 import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { parseSearch } from '../../log/search/parseSearch';
-import { type Search, usesField } from '../../log/search/search';
+import { type Search, searchedStreams, usesField } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
 import { msToUsecs } from '../../log/time/units';
 import { HumanError } from '../../sources/humanError';
+import { clusterFromLogGroup } from '../../sources/model/logGroup';
+import { cancelledFetchError, type TabFetches } from '../files/tabFetches';
 import type { HeldLogs, HoldRequest } from '../decodedText/decodedDocuments';
 import type { SourceLog } from '../decodedText/sourceLogs';
 import type { ExplorerDocument } from './explorerSource';
@@ -29,13 +31,13 @@ export class HeldExplorerLogs implements HeldLogs {
 
   constructor(
     private readonly document: ExplorerDocument,
-    { search, isTail, isWhole, changed }: HoldRequest,
+    { search, isTail, isWhole, tabFetches, changed }: HoldRequest,
     private readonly rules: TabHost['rules'],
   ) {
     const { loading, nowMs, safety } = document.source;
     this.search = parseSearch(search, clockOfNow(msToUsecs(nowMs())));
     if (isWhole === true) loading.loader.request({ kind: 'readRest' }, this.search);
-    this.firstRead = loading.loadFor(this.search, this.closed.signal);
+    this.firstRead = this.readFirst(tabFetches);
     if (isTail) loading.follow(this.viewer);
     const onChange = (): void => {
       // Logs that are half read may lack the incident.
@@ -86,6 +88,19 @@ export class HeldExplorerLogs implements HeldLogs {
     this.release?.();
     this.document.source.loading.unfollow(this.viewer);
     this.subscriptions.dispose();
+  }
+
+  private readFirst(tabFetches: TabFetches | undefined): Promise<void> {
+    const { address, source } = this.document;
+    const reading = source.loading.loadFor(this.search, this.closed.signal);
+    if (tabFetches === undefined || address.kind !== 'cluster') return reading;
+    const name =
+      searchedStreams(this.search).join(', ') || clusterFromLogGroup(address.logGroup).name;
+    return tabFetches.run(name, (cancelled) => {
+      const cancel = (): void => source.loading.cancel(cancelledFetchError(name));
+      cancelled.addEventListener('abort', cancel, { signal: this.closed.signal });
+      return reading;
+    });
   }
 
   /** Applies the rules as an explorer of these logs does, so that the incidents have the same ids. */

@@ -123,6 +123,14 @@ export class TabLoading implements vscode.Disposable {
     this.following = undefined;
   }
 
+  /** Ends the reads that are running or waiting, as if they had failed. Later ones are not affected. */
+  cancel(reason: HumanError): void {
+    if (!this.isReading) return;
+    this.lifetime.abort(reason);
+    this.lifetime = new AbortController();
+    this.error = reason;
+  }
+
   /** Keeps what has been loaded, and reads nothing more until `resume`. */
   suspend(reason: HumanError): void {
     this.lifetime.abort();

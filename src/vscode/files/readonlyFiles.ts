@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { HumanError } from '../../sources/humanError';
 import { isCancellation } from '../platform/cancellation';
-import { offerRemedy } from '../ui/remedies';
+import { offerRemedy, showError } from '../ui/remedies';
 import type { DocumentOwners } from './documentOwners';
 
 /** Supplies the content of a scheme's files. */
@@ -11,7 +11,7 @@ export interface VirtualFileSource {
   /** Fires with a file that editors should read again. */
   readonly onDidChange?: vscode.Event<vscode.Uri>;
   /** For files that change by themselves. VS Code hears of that only while they have an owner. */
-  readonly owners?: Pick<DocumentOwners, 'has' | 'onDidOpen'>;
+  readonly owners?: Pick<DocumentOwners, 'has' | 'isShown' | 'onDidOpen'>;
 }
 
 export interface VirtualFile {
@@ -36,6 +36,8 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
   private readonly changes = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
   readonly onDidChangeFile = this.changes.event;
   private subscription: vscode.Disposable | undefined;
+  /** VS Code reads a file several times at once, and all those reads fail with the same error. */
+  private shownError: HumanError | undefined;
   private readonly sizes = new WeakMap<
     VirtualFile,
     { readonly changed: number; readonly size: number }
@@ -125,8 +127,9 @@ export class ReadonlyFiles implements vscode.FileSystemProvider, vscode.Disposab
       if (isCancellation(error)) throw vscode.FileSystemError.Unavailable(uri);
       this.logError(error);
       if (!(error instanceof HumanError)) throw error;
-      offerRemedy(error);
-      // VS Code shows this message instead of the text, with a button to try again.
+      // VS Code drops this message. The tab says only "unexpected error", with a button to try again.
+      if (contents.owners?.isShown(uri) !== true) offerRemedy(error);
+      else if (error !== this.shownError) void showError((this.shownError = error));
       throw vscode.FileSystemError.Unavailable(error.message);
     }
   }

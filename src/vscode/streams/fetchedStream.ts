@@ -164,7 +164,8 @@ export class FetchedStream extends FetchedLog {
     const range = { from: Math.max(0, from - 1), to: endOfTimeMs };
     const wider = await this.readRange(range, signal, again);
     const read = { ...wider, events: eventsInRange(wider.events, from, endOfTimeMs) };
-    signal.throwIfAborted();
+    // A tab that has no text yet shows what is cached.
+    if (this.isLoaded || !canShow(read)) signal.throwIfAborted();
     if (!canShow(read)) return read;
     const { events, unread } = read;
     // A part of a stream begins at an event. A whole one begins at `startMs`, a millisecond after one.

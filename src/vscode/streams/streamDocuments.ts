@@ -9,6 +9,7 @@ import { FetchedStream } from './fetchedStream';
 import { OlderPages } from './olderPages';
 import type { VirtualFile, VirtualFileSource } from '../files/readonlyFiles';
 import { DocumentOwners } from '../files/documentOwners';
+import { cancelledFetchError, TabFetches } from '../files/tabFetches';
 import { isCancellation } from '../platform/cancellation';
 import { PinnedConnection } from '../platform/pinnedConnection';
 import { parseStreamUri, type StreamAddress } from '../addresses/streamAddress';
@@ -28,6 +29,10 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   readonly owners = new DocumentOwners();
   /** The streams that have been without an owner since their last fetch. VS Code may show their documents again. */
   private readonly closed = new WeakSet<FetchedLog>();
+  /** Shared with the decoded views too. */
+  readonly tabFetches = new TabFetches();
+  /** The running calls of `restore`. VS Code reads a file several times at once. */
+  private readonly restoring = new Map<FetchedLog, Promise<FetchedLog>>();
   private readonly olderPages = new OlderPages();
 
   constructor(
@@ -73,6 +78,20 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     await stream.load(signal);
     if (isFirst) this.checkStart(uri);
     return stream;
+  }
+
+  /** Like `open`, for a tab that no command has prepared. The user can cancel a slow fetch. */
+  restore(uri: vscode.Uri): Promise<FetchedLog> {
+    const stream = this.require(uri);
+    if (stream.isLoaded) return this.open(uri);
+    const name = stream.address.stream;
+    const fetch = (cancelled: AbortSignal): Promise<FetchedLog> =>
+      this.open(uri, cancelled)
+        .catch((error: unknown) => {
+          throw cancelled.aborted && isCancellation(error) ? cancelledFetchError(name) : error;
+        })
+        .finally(() => this.restoring.delete(stream));
+    return getOrAdd(this.restoring, stream, () => this.tabFetches.run(name, fetch));
   }
 
   /** Like `open`, but fetches newer events too if an event's text is not among the loaded ones. */
@@ -133,7 +152,7 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
   /** Fetches only if there is no text yet. */
   async read(uri: vscode.Uri): Promise<VirtualFile | undefined> {
     const stream = this.get(uri);
-    if (stream?.isLoaded === false) return this.open(uri);
+    if (stream?.isLoaded === false) return this.restore(uri);
     return stream && this.olderPages.nextFile(uri, stream);
   }
 

@@ -14,6 +14,7 @@ const notificationDelayMs = 400;
 export async function withCancellableProgress<Result>(
   title: string,
   run: (signal: AbortSignal, progress: ShowProgress) => Promise<Result>,
+  delayMs = notificationDelayMs,
 ): Promise<Result> {
   const abort = new AbortController();
   let done = 0;
@@ -24,10 +25,7 @@ export async function withCancellableProgress<Result>(
     lastMessage = message;
     show?.(part, message);
   });
-  const ended = await Promise.race([
-    Promise.allSettled([running]),
-    setTimeout(notificationDelayMs),
-  ]);
+  const ended = await Promise.race([Promise.allSettled([running]), setTimeout(delayMs)]);
   if (ended !== undefined) return running;
   return vscode.window.withProgress(
     {

@@ -1,0 +1,150 @@
+import * as assert from 'node:assert/strict';
+import type { Locator } from 'playwright-core';
+import { labHsm } from '../../fixtures/labStreams';
+import { until } from '../../host/until';
+import { takePicture } from '../pictures';
+import { rowMenu } from '../treeActions';
+import { labCluster, TabLab } from './tabLab';
+
+const stream = labHsm(1);
+const emptyStream = labHsm(3);
+
+describe('a text tab that is restored while AWS does not answer', () => {
+  const lab = new TabLab();
+  const { window, explorer } = lab;
+  const toasts = (text: string | RegExp): Locator =>
+    window().page.locator('.notification-toast', { hasText: text });
+  const incomplete = (): Locator =>
+    window().page.locator('.statusbar-item', { hasText: 'Incomplete fetch' });
+
+  async function openRaw(name: string): Promise<void> {
+    await lab.showStreams();
+    await rowMenu(window(), name, 'Open Stream as Raw Text');
+    await window().waitForEditor(name);
+    const lens = name === stream ? /begins\shere/ : /no\sevents/;
+    await window().goToLine(1);
+    await window()
+      .page.locator('.codelens-decoration:visible', { hasText: lens })
+      .first()
+      .waitFor();
+  }
+
+  async function openDecoded(): Promise<void> {
+    await lab.showStreams();
+    await explorer.open(stream);
+    await explorer.waitForReplay();
+  }
+
+  async function showAsText(): Promise<void> {
+    await window().runCommand('CloudHSM: Show as Text');
+    await window().waitForEditor('.hsmdecoded');
+  }
+
+  /** @returns a function that lets AWS answer again */
+  async function reloadOffline(name = stream): Promise<() => void> {
+    const answer = lab.endpoint.faults.hold();
+    await window().reload();
+    await window().notification(`Still fetching ${name}.`);
+    return answer;
+  }
+
+  async function cancel(): Promise<void> {
+    assert.equal(await toasts('Still fetching').count(), 1);
+    await toasts('Still fetching').getByRole('button', { name: 'Cancel' }).click();
+  }
+
+  function waitForLine(wanted: RegExp): Promise<void> {
+    return until(`a line matches ${String(wanted)}`, async () =>
+      (await window().lineTexts()).some((line) => wanted.test(line.replace(/\s/g, ' '))),
+    );
+  }
+
+  it('shows a stream’s cached events on Cancel, and fetches the rest later', async () => {
+    await openRaw(stream);
+    const answer = await reloadOffline();
+    await takePicture(window(), 'offline-waiting');
+    await cancel();
+    await waitForLine(/CN_LOGIN/);
+    await incomplete().waitFor();
+    await takePicture(window(), 'offline-raw');
+    assert.match(await window().hover('CN_LOGIN', 5), /log(?:s|ged) in/i);
+    answer();
+    await incomplete().click();
+    await incomplete().waitFor({ state: 'hidden' });
+  });
+
+  it('shows a time range’s cached events on Cancel', async () => {
+    await openDecoded();
+    await explorer.row('app').click({ position: { x: 60, y: 8 } });
+    await window().runCommand('CloudHSM: Go to Raw Event');
+    await window().waitForEditor('.hsmaudit');
+    await reloadOffline();
+    await cancel();
+    await waitForLine(/CN_LOG/);
+    await incomplete().waitFor();
+  });
+
+  it('has one notification for the raw and the decoded text of a stream', async () => {
+    await openRaw(stream);
+    await showAsText();
+    await window().runCommand('View: Move Editor into Next Group');
+    await window().page.locator('.editor-group-container').nth(1).waitFor();
+    await reloadOffline();
+    await cancel();
+    await waitForLine(/was not fully read/);
+    await waitForLine(/^\d{4}-.* app/);
+    await takePicture(window(), 'offline-both');
+  });
+
+  it('shows the cached events of an explorer’s text on Cancel, and says what was not read', async () => {
+    await openDecoded();
+    await showAsText();
+    await reloadOffline();
+    await cancel();
+    await waitForLine(/^\d{4}-.* app/);
+    await waitForLine(/Not read: since \d.*was cancelled/);
+    await takePicture(window(), 'offline-decoded');
+  });
+
+  it('goes on waiting until AWS answers', async () => {
+    await openRaw(stream);
+    const answer = await reloadOffline();
+    answer();
+    await waitForLine(/CN_LOGIN/);
+    await toasts('Still fetching').waitFor({ state: 'detached' });
+    assert.equal(await incomplete().count(), 0);
+  });
+
+  it('takes its notification away when it closes', async () => {
+    await openRaw(stream);
+    await reloadOffline();
+    await window().runCommand('View: Close Editor');
+    await toasts('Still fetching').waitFor({ state: 'detached' });
+    assert.deepEqual(await window().notifications(), []);
+  });
+
+  describe('and has no cached events', () => {
+    beforeEach(() => lab.endpoint.store.seed(`/aws/cloudhsm/${labCluster}`, emptyStream, []));
+
+    async function assertOnlyReason(reason: RegExp): Promise<void> {
+      await window().page.locator('.monaco-editor-pane-placeholder').waitFor();
+      await window().notification(reason);
+      assert.equal((await window().notifications()).length, 1);
+    }
+
+    it('says that its fetch was cancelled', async () => {
+      await openRaw(emptyStream);
+      await reloadOffline(emptyStream);
+      await cancel();
+      await assertOnlyReason(/Fetching hsm-\w+ was cancelled/);
+      await takePicture(window(), 'offline-nothing');
+    });
+
+    it('gives the reason once if AWS then refuses', async () => {
+      await openRaw(emptyStream);
+      lab.endpoint.faults.add({ kind: 'accessDenied' });
+      await window().reload();
+      await assertOnlyReason(/logs:GetLogEvents/);
+    });
+  });
+});
