@@ -237,16 +237,13 @@ export async function fetchOlderEvents(
     await preserveScroll(affected, describeGrowth({ decoded, streams }, targets));
   }
   for (const uri of targets) streams.checkStart(uri);
-  const total = targets.reduce((sum, uri) => sum + (streams.get(uri)?.eventCount ?? 0), 0);
   const isRange = targets.every((uri) => parseStreamUri(uri)?.range !== undefined);
   const sentence =
     count > 0
       ? olderEventsMessage(count)
       : isRange
         ? vscode.l10n.t('This is a time range. Open another one for older events.')
-        : targets.length > 1
-          ? vscode.l10n.t('These are the whole streams, {0} events.', total)
-          : vscode.l10n.t('This is the whole stream, {0} events.', total);
+        : vscode.l10n.t('CloudWatch has no older events.');
   vscode.window.setStatusBarMessage(`$(check) ${sentence}`, 8000);
 }
 
