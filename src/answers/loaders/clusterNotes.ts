@@ -143,7 +143,11 @@ export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly Pa
   }
   if (hasExpired)
     notes.push(
-      plainNote(l10n.t('The oldest events have expired in CloudWatch. They come from the cache.')),
+      plainNote(
+        l10n.t(
+          'The oldest events have expired in CloudWatch. They come from the cache. Events that were logged and expired between two visits count as missing.',
+        ),
+      ),
     );
   return notes;
 }

@@ -1,12 +1,14 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import { formatInteger } from '../../../../log/text/quantities';
-import { type EventRef, type ExpiredTime } from '../../../record/recordLog';
+import { type EventRef, type ExpiredTime, logOf } from '../../../record/recordLog';
 import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
+import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
 import type { Wording } from '../../activity/wording';
-import { formatHexRange, formatLength, formatName } from '../../../phrases';
+import { formatHexRange, formatLength, formatName, joinSentences } from '../../../phrases';
 import { incidentIdUsecs, type Review } from '../../rules/rule';
+import { type Guidance, guidanceOf } from '../../rules/ruleWording';
 import { byTime, distinct, endUsecsOf, lengthOf, type Timed } from '../../../series';
 import type { Detector } from '../detector';
 import { isHsmName } from '../../../../log/syntax/hsmId';
@@ -84,7 +86,7 @@ export const gapsInLogs: Detector<GapRow> = {
           joins: 'hsm',
           cause: { key: 'gap', untilUsecs: endUsecsOf(rows) },
           mergeKey: 'gaps',
-          describe: describeGaps,
+          describe: (some) => ({ ...describeGaps(some), guidance: guideOnFetched(some, context) }),
           why: (some) => (lookFiltered(some) ? l10n.t(filterExplanation) : undefined),
         };
       }
@@ -130,6 +132,15 @@ function describeSkipped(rows: readonly GapRow[]): Wording {
     ),
     guidance: { advice: l10n.t('To find missing events, audit the log stream of each HSM.') },
   };
+}
+
+/** A cache has a gap if nobody fetched its log for longer than the retention. */
+function guideOnFetched(rows: readonly GapRow[], context: AuditContext): Guidance | undefined {
+  const { logs } = context.facts.record;
+  if (!rows.some(({ gap }) => logs[logOf(gap.before)]?.isFetched === true)) return undefined;
+  const rule = context.rule('events-missing');
+  const expired = l10n.t('Events that expired in CloudWatch between two fetches.');
+  return { innocent: joinSentences(expired, rule && guidanceOf(rule).innocent) };
 }
 
 function formatLogOf(hsm: string): string {

@@ -42,6 +42,20 @@ describe('missing events', () => {
     ],
   );
 
+  it('could have expired between two fetches only if their log was fetched', () => {
+    const logs = logsOf([gapLines('a', 100), gapLines('b', 110)]).map((log) => ({
+      ...log,
+      isFetched: log.name === hsmIdOf('a'),
+    }));
+    assert.deepEqual(
+      detectorFindings(gapsInLogs, contextOfLogs(logs)).map(({ innocent }) => innocent),
+      [
+        'Events that expired in CloudWatch between two fetches. An incomplete or filtered export.',
+        undefined,
+      ],
+    );
+  });
+
   it('are added up over the gaps of one occasion', () => {
     const [one] = gapFindings([gapLines('a', 100, 2), gapLines('a', 640, 3)]);
     assert.equal(one?.headline, '5 events are missing from the log of hsm-aaaaaaaaaaa');
