@@ -44,7 +44,9 @@ export function openWindowCache(
       const key = pinStreamKeys(connection)(page.stream);
       return open()
         .then(({ ranges }) => ranges.keep({ ...page, key }))
-        .catch((error: unknown) => void logError(error));
+        .catch((error: unknown): undefined => {
+          logError(error);
+        });
     },
     extents: new LoadedExtents(state, logError),
   };

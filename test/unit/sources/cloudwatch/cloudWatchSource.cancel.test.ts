@@ -17,7 +17,9 @@ describe('a request whose credentials do not arrive', () => {
         { name: 'ours', region: 'us-east-1', endpoint: endpoint.url },
         {
           credentials: () => new Promise(() => cancel.abort()),
-          watchRequest: () => (when === 'before' ? void cancel.abort() : undefined),
+          watchRequest(): undefined {
+            if (when === 'before') cancel.abort();
+          },
         },
       );
       await assert.rejects(listedItems(source.clusters(cancel.signal)), { name: 'AbortError' });
