@@ -98,10 +98,12 @@ export async function checkFiles(
   };
   const found = new Map(Array.from(streams.values(), (stream) => [stream, check(stream)]));
   if (search !== undefined) onSearched?.([...searched], limitToPeriod(search, period));
+  // A second check would count the same events again.
+  const counted = isReported && { matches };
   const findings = recheckArchiveAsOne(found, check);
   spill.close();
   notes.reportDuplicates(distinct.repeats);
-  return { findings, events: events - distinct.repeats, ...(isReported && { matches }) };
+  return { findings, events: events - distinct.repeats, ...counted };
 }
 
 /** A cluster's limit. If more files than this begin mid-sequence, they are parts of a few HSMs' logs. */
@@ -123,17 +125,13 @@ function recheckArchiveAsOne(
   found: ReadonlyMap<CheckedStream, readonly LocatedCheckFinding[]>,
   check: (stream: CheckedStream) => readonly LocatedCheckFinding[],
 ): readonly LocatedCheckFinding[] {
-  const has = (
-    codes: readonly CheckCode[],
-    findings: readonly LocatedCheckFinding[] = [],
-  ): boolean => findings.some(({ finding }) => codes.includes(finding.code));
   const unnamed = [...found.keys()].filter(({ name }) => name === undefined);
-  const [, other] = unnamed.filter((stream) => has(signsOfMixing, found.get(stream)));
-  const areParts =
-    unnamed.filter((stream) => has(['late-start'], found.get(stream))).length > maxHsms;
+  const [, other] = unnamed.filter((stream) => stream.hasFound(signsOfMixing));
+  const areParts = unnamed.filter((stream) => stream.hasFound(['late-start'])).length > maxHsms;
   const [first] = unnamed;
-  const together = first && (areParts || other) && check(CheckedStream.combine(unnamed, first.run));
-  if (together === undefined || !(areParts || has(['mixed-streams'], together)))
+  const combined = first && (areParts || other) && CheckedStream.combine(unnamed, first.run);
+  const together = combined && check(combined);
+  if (together === undefined || !(areParts || combined?.hasFound(['mixed-streams'])))
     return [...found.values()].flat();
   const named = [...found].flatMap(([{ name }, findings]) => (name === undefined ? [] : findings));
   return [...named, ...together];
@@ -157,7 +155,10 @@ function addToStreams(
   });
 }
 
-/** Selects findings by search and period. A finding spans its event and the related one, as a gap does. */
+/**
+ * Selects findings by search and period. A finding spans its event and the related one, as a gap does. One that stands
+ * for many events is selected with any of them.
+ */
 function createFindingFilter(
   search: Search | undefined,
   period: UsecsRange | undefined,
@@ -168,16 +169,23 @@ function createFindingFilter(
     const found = (wanted: Search): Uint32Array | undefined =>
       atOnce(set.findRows({ search: wanted, duplicates: 'keep' }))[0];
     const rows = search && new Set(found(search));
-    onMatches(
-      (period ? found(limitToPeriod(search ?? noSearch, period))?.length : rows?.size) ?? 0,
-      set,
-    );
-    return ({ row, related = row }) => {
+    const count =
+      (period ? found(limitToPeriod(search ?? noSearch, period))?.length : rows?.size) ?? 0;
+    onMatches(count, set);
+    const { table } = log;
+    const isInPeriod = (...ends: readonly number[]): boolean => {
       // A finding without a time may belong to any period.
-      const times = [log.table.timeUsecs(row), log.table.timeUsecs(related)];
-      const isOutside =
-        period && (Math.max(...times) < period.from || Math.min(...times) >= period.to);
-      return isOutside !== true && rows?.has(row) !== false;
+      const times = ends.map((row) => table.timeUsecs(row));
+      return !period || !(Math.max(...times) < period.from || Math.min(...times) >= period.to);
+    };
+    // Otherwise one old event without a time would select its finding in every period.
+    const timed = (row: number): number => Math.max(0, table.timedRow(row));
+    return ({ row, related = row, covers }) => {
+      if (isInPeriod(row, related) && rows?.has(row) !== false) return true;
+      if (covers === 'stream') return count > 0;
+      const isSelected = (one: number, at: number): boolean =>
+        rows?.has(one) !== false && isInPeriod(timed(one), timed(covers?.related?.[at] ?? one));
+      return covers?.rows.some(isSelected) === true;
     };
   };
 }

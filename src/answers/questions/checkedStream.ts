@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { lastAtOrBefore } from '../../log/collections/binarySearch';
 import type { CheckOptions, CheckFinding } from '../../cluster/check/checkFindings';
+import type { CheckCode } from '../../cluster/check/checks';
 import type { AuditLog } from '../../log/table/auditLog';
 import { checkLog, checkLogInSteps } from '../../cluster/check/checkLog';
 import type { EventOrigin } from '../../log/export/exportedEvent';
@@ -38,6 +39,7 @@ export class CheckedStream {
   /** False if the stream of any event was only guessed from a file name. */
   isKnown = true;
   private readonly pieces: Piece[] = [];
+  private foundCodes: ReadonlySet<CheckCode> = new Set();
 
   constructor(
     readonly name: string | undefined,
@@ -81,6 +83,11 @@ export class CheckedStream {
     }
   }
 
+  /** Whether `check` has found any of these, selected or not. */
+  hasFound(codes: readonly CheckCode[]): boolean {
+    return codes.some((code) => this.foundCodes.has(code));
+  }
+
   private checkJoined(
     { log, originOf: origin }: LocatedLog,
     options: CheckOptions,
@@ -91,6 +98,7 @@ export class CheckedStream {
       log.length < fewEvents
         ? checkLog(log, own)
         : this.run(checkLogInSteps(log, own), l10n.t('Checking the events'));
+    this.foundCodes = new Set(found.map(({ code }) => code));
     const selected = reported === undefined ? found : found.filter(reported(log, this.name));
     const findings = selected.map((finding) => ({
       finding,

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { getOrAdd } from '../../log/collections/maps';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import { printable, quoted } from '../../log/text/printable';
@@ -74,21 +75,23 @@ function checkTimes(kinds: CheckedKinds, findings: CheckFindings): readonly numb
 
 /** An opcode is looked up once, however many events print it. */
 function checkOpcodes(kinds: CheckedKinds, findings: CheckFindings): void {
-  const wrong = new Map<string, { readonly opcode: Opcode; row: number; count: number }>();
-  for (const { facts, count, firstRow } of kinds.all.values()) {
+  const wrong = new Map<string, { readonly opcode: Opcode; readonly rows: number[] }>();
+  const rowsByKind = new Map<number, number[]>();
+  for (const [number, { facts }] of kinds.all) {
     const { isCertificate, opcode: name, opcodeCode: code } = facts;
     if (isCertificate || name === undefined || code === undefined) continue;
     if (!opcodeDisagrees({ name, code })) continue;
-    const key = `${code} ${name}`;
-    const seen = wrong.get(key);
-    if (seen === undefined) wrong.set(key, { opcode: { name, code }, row: firstRow, count });
-    else {
-      seen.count += count;
-      seen.row = Math.min(seen.row, firstRow);
-    }
+    const { rows } = getOrAdd(wrong, `${code} ${name}`, () => ({
+      opcode: { name, code },
+      rows: [],
+    }));
+    rowsByKind.set(number, rows);
   }
-  for (const { opcode, row, count } of wrong.values()) {
-    findings.add('opcode-mismatch', row, describeMismatch(opcode, count), { field: 'opcode' });
+  for (const row of kinds.rowsOf(new Set(rowsByKind.keys())))
+    rowsByKind.get(kinds.number(row))?.push(row);
+  for (const { opcode, rows } of wrong.values()) {
+    const sentence = describeMismatch(opcode, rows.length);
+    findings.add('opcode-mismatch', rows[0] ?? 0, sentence, { field: 'opcode', covers: { rows } });
   }
 }
 
@@ -182,6 +185,7 @@ function checkCuts(
         'No event here has these lines, which an HSM prints in each: {0}. A tool has left them out, so nothing that depends on them can be checked.',
         missing.join(', '),
       ),
+      { covers: 'stream' },
     );
   }
   const cuts = [...new Set([...findCutEvents(log, kinds), ...others])].sort((a, b) => a - b);

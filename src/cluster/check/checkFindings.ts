@@ -13,8 +13,16 @@ export interface CheckFinding {
   readonly field?: FieldId;
   /** The row it was compared with. */
   readonly related?: number;
+  /** Set if it stands for several events or gaps, or for its whole stream. `row` is then only the first. */
+  readonly covers?: CoveredRows | 'stream';
   /** A short explanation. May contain sanitised text from the log. */
   readonly sentence: string;
+}
+
+interface CoveredRows {
+  readonly rows: readonly number[];
+  /** The row that each was compared with. */
+  readonly related?: readonly number[] | undefined;
 }
 
 /** What the caller knows about a log. */
@@ -32,7 +40,7 @@ export interface CheckOptions {
   readonly oneStream?: 'known' | 'assumed';
 }
 
-interface FindingDetails {
+interface FindingDetails extends Pick<CheckFinding, 'covers'> {
   readonly field?: FieldId;
   readonly related?: number | undefined;
   readonly severity?: Severity;
@@ -48,13 +56,14 @@ export class CheckFindings {
   ) {}
 
   add(code: CheckCode, row: number, sentence: string, details: FindingDetails = {}): void {
-    const { field, related, severity = checkByCode(code)?.severity ?? 'warning' } = details;
+    const { field, related, covers, severity = checkByCode(code)?.severity ?? 'warning' } = details;
     this.found.push({
       code,
       severity,
       row,
       ...(field === undefined ? {} : { field }),
       ...(related === undefined ? {} : { related }),
+      ...(covers === undefined ? {} : { covers }),
       sentence,
     });
   }
@@ -76,7 +85,8 @@ export class CheckFindings {
     const [first] = rows;
     if (first === undefined) return;
     if (isWidespread(rows.length, this.events)) {
-      this.add(code, first, l10n.t(all, rows.length), about(0));
+      const covers = { rows, related: details.related };
+      this.add(code, first, l10n.t(all, rows.length), { ...about(0), covers });
       return;
     }
     const sentence = typeof one === 'string' ? () => l10n.t(one) : one;

@@ -51,13 +51,20 @@ export class GapCollector {
     const missingIn = (gaps: readonly Gap[]) => gaps.reduce((sum, gap) => sum + gap.missing, 0n);
     const inside = filtered.filter((gap) => gap.previous !== undefined || !gap.isFirstBoot);
     const [all, missing] = [missingIn(filtered), missingIn(inside)];
+    const rows = filtered.map(({ row }) => row);
+    const covers = { rows, related: filtered.map(({ row, previous = row }) => previous) };
     findings.add(
       'filtered-log',
       first.row,
       known
         ? sentences.knownFiltered(all, filtered.length)
         : sentences.looksFiltered(missing, inside.length, all - missing),
-      { field: 'sequence', related: first.previous, ...(known ? { severity: 'information' } : {}) },
+      {
+        field: 'sequence',
+        related: first.previous,
+        covers,
+        ...(known && { severity: 'information' }),
+      },
     );
   }
 }

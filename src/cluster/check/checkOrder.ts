@@ -90,6 +90,7 @@ function reportRepeated({ boot, repeated }: Numbering, findings: CheckFindings):
     findings.add('duplicate-event', boot.row(index), sentences.repeated(to - from), {
       field: 'sequence',
       related,
+      covers: { rows: indexes.slice(from, to).map((one) => boot.row(one)) },
     });
     from = to;
   }
@@ -111,6 +112,7 @@ function reportMixed(numberings: readonly Numbering[], findings: CheckFindings):
   findings.add('mixed-streams', first[0], sentences.mixed(count), {
     field: 'sequence',
     related: first[1],
+    covers: 'stream',
   });
 }
 

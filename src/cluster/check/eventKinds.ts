@@ -37,7 +37,6 @@ export interface CheckedKind {
   /** Bits of `EventPart`; 0 for certificate events. */
   readonly parts: number;
   readonly count: number;
-  readonly firstRow: number;
 }
 
 /** The kinds of event in a log. There are few, however large the log is. */
@@ -87,7 +86,6 @@ export function* groupEventsByKind(
   /** Shape numbers differ between threads and between the parts of a joined log. */
   const numberings = new Map<Vocabulary, number[]>();
   const counts: number[] = [];
-  const firstRows: number[] = [];
   const firstNumber = ({ facts, identity: key }: Shape): number => {
     let shape = known.get(key);
     if (shape === undefined) {
@@ -113,9 +111,7 @@ export function* groupEventsByKind(
       const first = (ofShape[shape] ??= firstNumber(vocabulary.shape(shape)));
       const number = first + counterBit + (Number.isNaN(times[at]) ? 0 : 1);
       numbers[row + at] = number;
-      const count = counts[number] ?? 0;
-      if (count === 0) firstRows[number] = row + at;
-      counts[number] = count + 1;
+      counts[number] = (counts[number] ?? 0) + 1;
     }
   };
   for (const { piece, rows, first } of table.parts()) {
@@ -128,7 +124,7 @@ export function* groupEventsByKind(
       const count = counts[number] ?? 0;
       if (count === 0) continue;
       const parts = partsOf(facts, number - first);
-      all.set(number, { facts, parts, count, firstRow: firstRows[number] ?? 0 });
+      all.set(number, { facts, parts, count });
     }
   }
   return new CheckedKinds(numbers, all);

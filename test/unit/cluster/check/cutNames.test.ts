@@ -5,7 +5,7 @@ import { LacksCode, type ShapeFacts } from '../../../../src/log/scan/shape';
 
 function kind(opcode: string, bare: number): CheckedKind {
   const facts: ShapeFacts = { isCertificate: false, opcode, ended: 0, has: 0, bare };
-  return { facts, parts: 0, count: 1, firstRow: 0 };
+  return { facts, parts: 0, count: 1 };
 }
 
 describe('names without their number', () => {
