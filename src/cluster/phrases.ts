@@ -5,6 +5,7 @@ import { quoted } from '../log/text/printable';
 import { formatInteger } from '../log/text/quantities';
 import { daySeconds, hourSeconds, usecsToSeconds } from '../log/time/units';
 import { isHsmName } from '../log/syntax/hsmId';
+import type { Hsm } from './record/tables/hsms';
 
 /** Quotes a name from a log if it could be mistaken for part of the sentence. */
 export function formatName(name: string): string {
@@ -18,6 +19,12 @@ export function formatHsm(name: string): string {
 
 export function formatHsmNames(names: readonly string[]): string {
   return formatSome(names, formatHsm);
+}
+
+export function formatUnnumbered(hsms: readonly Hsm[]): string {
+  const names = hsms.flatMap(({ name, numbers }) => (numbers === 'none' ? name : []));
+  const sentence = 'Missing events cannot be counted for {0}: no event has a sequence number.';
+  return l10n.t(sentence, formatHsmNames(names));
 }
 
 /** Names who sent a command, at the start of a sentence. */

@@ -48,6 +48,7 @@ export const noteKinds = {
   /** Text between events. `findStrayFaults` finds what could be an event. */
   stray: { exitCode: 0, effect: 'stray-text', isInEvents: true },
   mixed: { exitCode: 0, effect: 'mixed-hsms', isInEvents: true },
+  unnumbered: { exitCode: 0, effect: 'no-sequence', isInEvents: true },
   /** Events differ from what an HSM prints. The replay finds those that it cannot judge. */
   irregular: { exitCode: 0, effect: 'harmless' },
   /** Files or records that are plainly not logs. */

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { formatUnnumbered } from '../../cluster/phrases';
 import { restrictToCluster } from '../../cluster/record/names/keyStore';
 import { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { ClusterRecords } from '../../cluster/record/clusterRecords';
@@ -219,6 +220,8 @@ export class LogSet {
       if (hasNextPage && !this.listings.some(({ calls }) => calls && own && calls.from < own.from))
         notes.push({ code: 'next-page', file, sentence: tokenMessage() });
     notes.push(...(yield* this.listingNotes()));
+    if (record.lacksNumbers)
+      notes.push({ code: 'unnumbered', file: undefined, sentence: formatUnnumbered(record.hsms) });
     if (!record.isMixed) return notes;
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so missing events cannot be counted and most commands cannot be attributed to a user. Keep the log of each HSM in a separate file.',

@@ -79,7 +79,8 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
       l10n.t('The logs begin after the cluster was created, so earlier events are not covered.'),
     !client.isEmpty && l10n.t('Lines of client logs are only in the answer of overview.'),
   ];
-  const isCounted = record?.isMixed === false && Number.isFinite(times.lastUsecs);
+  const isCounted =
+    record?.isMixed === false && !record.lacksNumbers && Number.isFinite(times.lastUsecs);
   const iso = (usecs: number): string | null =>
     (Number.isFinite(usecs) ? isoMicroseconds(usecs) : undefined) ?? null;
   const limit =

@@ -67,7 +67,12 @@ export function groupIncidents<Item extends { readonly group: UrgencyGroup }>(
 }
 
 /** Faults that have no time, but affect the latest events too. */
-const lastingFaults: readonly FaultKind[] = ['masked', 'unknown-opcodes', 'next-page'];
+const lastingFaults: readonly FaultKind[] = [
+  'masked',
+  'no-sequence',
+  'unknown-opcodes',
+  'next-page',
+];
 
 function formatEnd({ facts, isPart }: Verdict, formatTime: (usecs: number) => string): string {
   const whole =

@@ -142,6 +142,11 @@ export class ClusterRecord {
     return this.replay.isMixed;
   }
 
+  /** Whether some HSM has no event with a sequence number, so that its missing events cannot be counted. */
+  get lacksNumbers(): boolean {
+    return this.hsms.some(({ numbers }) => numbers === 'none');
+  }
+
   /** Whether an HSM is only guessed from the events of one file. It may be of another cluster. */
   isGuessed(hsm: string): boolean {
     return this.replay.guessed.has(hsm);

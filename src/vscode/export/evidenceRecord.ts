@@ -41,8 +41,9 @@ export function assessCompleteness(
     );
     return logs.includes(logOf(gap.before)) && !(isPart && isBefore === true);
   });
+  const isComplete = complete && gaps.length === 0;
   return {
-    ...(complete !== undefined && { complete: complete && gaps.length === 0 }),
+    complete: isComplete === true && record?.lacksNumbers === true ? undefined : isComplete,
     ...(gaps.length > 0 && { gaps: gaps.map(gapFacts) }),
   };
 }

@@ -52,7 +52,7 @@ export interface EvidenceSource extends EvidenceFile, EventCounts {
    * Whether every event in the requested time is present; absent if unknown. See `gaps` and
    * `missing`.
    */
-  readonly complete?: boolean;
+  readonly complete?: boolean | undefined;
   /** Gaps in the sequence numbers; absent if none is known. */
   readonly gaps?: readonly EvidenceGap[];
   /** How an excerpt was selected: `search: …`, or `time range` for a file. */

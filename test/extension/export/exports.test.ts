@@ -256,6 +256,8 @@ describe('evidence', () => {
     const cut = await source({ complete: true });
     assert.deepEqual([cut.complete, cut.gaps?.map(({ first }) => first)], [false, ['0x0']]);
     assert.equal((await source({ complete: false, range })).complete, false);
+    const unnumbered = auditLog(...events).replace(/^Sequence No.*\n/gm, '');
+    assert.equal('complete' in (await source({ complete: true }, unnumbered)), false);
     const found = await source({ complete: true, excerpt: 'search: failed' }, auditLog(...events));
     assert.deepEqual([found.complete, found.gaps], [true, undefined]);
   });

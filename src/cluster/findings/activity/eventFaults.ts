@@ -64,10 +64,11 @@ export function* findEventFaults(record: ClusterRecord): Steps<readonly Fault[]>
   };
   for (const [logIndex, log] of record.logs.entries())
     if (!log.isCopy) yield* scanLog(record, log, logIndex, add);
-  for (const { name: hsm, renumbered, isMixed } of record.hsms) {
+  for (const { name: hsm, renumbered, isMixed, numbers } of record.hsms) {
     for (const { ref: event, timeUsecs } of renumbered)
       add({ kind: 'renumbered', hsm, event, timeUsecs });
     if (isMixed) add({ kind: hsmIdIn(hsm) === hsm ? 'renumbered' : 'mixed-hsms', hsm });
+    if (numbers === 'none') add({ kind: 'no-sequence', hsm });
   }
   for (const hsm of findUnreadableHsms(record)) add({ kind: 'unknown-opcodes', hsm });
   return [...faults.values()];

@@ -7,6 +7,7 @@ export type FaultKind =
   | 'no-time'
   | 'no-result'
   | 'no-name'
+  | 'no-sequence'
   | 'contradiction'
   | 'differing-copies'
   | 'same-log'

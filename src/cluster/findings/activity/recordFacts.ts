@@ -349,7 +349,8 @@ export class RecordFacts {
   /** Whether the log shows every user: it is complete from the cluster's initialisation on. */
   get showsAllUsers(): boolean {
     const hasBeginning = this.record.users.some(({ isFirst }) => isFirst);
-    return !this.isPart && hasBeginning && this.completeSinceUsecs === -Infinity;
+    const isComplete = !this.record.lacksNumbers && this.completeSinceUsecs === -Infinity;
+    return !this.isPart && hasBeginning && isComplete;
   }
 
   /** The users that have had a name, oldest first. */

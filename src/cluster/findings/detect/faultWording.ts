@@ -16,6 +16,11 @@ const faultTexts: Readonly<Record<FaultKind, FaultText>> = {
   'no-time': ['the time cannot be read'],
   'no-result': ['the result cannot be read'],
   'no-name': ['the user or key cannot be read'],
+  'no-sequence': [
+    'no event has a sequence number, so missing events cannot be counted',
+    'Audit the log group, or an export with the whole text of each event.',
+    'The result of a query, or an export of chosen columns.',
+  ],
   contradiction: ['the lines contradict each other'],
   'differing-copies': [
     'two copies of an event differ, and only one was audited',

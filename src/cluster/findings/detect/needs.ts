@@ -9,6 +9,10 @@ const needChecks = {
   'whole log': ({ isPart }) =>
     isPart && l10n.t('It needs the whole log, and only a part is loaded.'),
   'separate HSMs': ({ record }) => record.isMixed && mixedReason(),
+  'sequence numbers': ({ record }) =>
+    record.lacksNumbers &&
+    record.hsms.every(({ numbers }) => numbers !== 'some') &&
+    l10n.t('The events have no sequence numbers.'),
   'named HSMs': ({ canCompareHsms }) => !canCompareHsms && mixedReason(),
   'two HSMs': ({ record }) =>
     record.hsms.length < 2 && l10n.t('It needs the logs of at least two HSMs.'),

@@ -9,7 +9,7 @@ import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
 import { ruleForAct } from '../activity/actRules';
 import { warnOfUnseenHsms } from '../activity/unseenHsms';
-import { formatLength, formatHsmNames, formatShortLength } from '../../phrases';
+import { formatLength, formatHsmNames, formatShortLength, formatUnnumbered } from '../../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { parseAmount, isList } from '../rules/values';
 import { explainLack, lengthReason, oneHsmReason, findUnmetNeed, type NotTested } from './needs';
@@ -118,6 +118,7 @@ export function listVerdictNotes(context: AuditContext): {
     warn(
       'The log may be incomplete: it is that of one HSM, but keys were copied to or from others. Include their logs too.',
     );
+  if (facts.record.lacksNumbers) warn('{0}', formatUnnumbered(facts.record.hsms));
   if (facts.looksFiltered())
     warn(
       'The log looks filtered, so findings may be missing or wrong. Audit an unfiltered export.',

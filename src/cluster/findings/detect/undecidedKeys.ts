@@ -5,6 +5,7 @@ import type { ComparedListing } from '../../record/names/comparedListings';
 import { inventoryAtEnd, type ClusterInventory } from '../activity/inventory/inventory';
 import { keyListCommand } from '../../record/names/listingNotes';
 import { formatKeys } from '../activity/keyWording';
+import { findGaplessSince } from '../activity/completeness';
 import type { RecordFacts } from '../activity/recordFacts';
 import { listCurrentKeys, type CurrentKeyRow } from '../activity/tables/currentKeyTable';
 import { joinSentences } from '../../phrases';
@@ -86,8 +87,7 @@ function hasAllLists(
 /** How old a key can be that no event names, in µs; negative if there can be none. */
 function maxUnseenAge(facts: RecordFacts): number {
   const { record, endUsecs } = facts;
-  if (!record.isFromStart || facts.isPart || record.isMixed || facts.lacksOtherHsms(endUsecs))
-    return Infinity;
+  if (!record.isFromStart || findGaplessSince(facts, endUsecs) === Infinity) return Infinity;
   return facts
     .gapsBetween(-Infinity, endUsecs)
     .reduce((most, gap) => Math.max(most, endUsecs - gap.from), -1);

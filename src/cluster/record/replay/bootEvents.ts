@@ -46,6 +46,7 @@ class BootBuilder {
   /** Whether the sequence numbers are consecutive. */
   isWhole = true;
   closesSessions = false;
+  hasNumber = false;
   readonly renumbered = undefined;
   private last = -1;
 
@@ -55,6 +56,7 @@ class BootBuilder {
   ) {}
 
   addSequence(sequence: number): void {
+    this.hasNumber ||= !Number.isNaN(sequence);
     if (sequence <= this.last) this.isAscending = false;
     if (sequence !== this.last + 1 && this.last !== -1) this.isWhole = false;
     this.last = sequenceAfter(this.last, sequence);
@@ -137,7 +139,8 @@ function* sortBootEvents(
   boot: BootBuilder,
   logs: readonly RecordLog[],
 ): Steps<readonly BootEvents[]> {
-  const { hsm, rebootCounter, isNamed, originalLog, closesSessions, rows } = boot;
+  const { hsm, rebootCounter, isNamed, originalLog, closesSessions } = boot;
+  const rows = boot.hasNumber ? boot.rows : orderByTime(boot.rows, logs);
   if (boot.isAscending) {
     const isOneHsm = yield* isOfOneHsm(boot, rows, logs);
     return [{ hsm, rebootCounter, isOneHsm, isNamed, originalLog, closesSessions, rows }];
@@ -196,6 +199,20 @@ function* sortBootEvents(
       sinceUsecs,
     };
   });
+}
+
+/** Orders events that have no sequence numbers. One without a time stays beside the event before it. */
+function orderByTime(rows: RowRuns, logs: readonly RecordLog[]): RowRuns {
+  const refs = rows.toRefs();
+  const printed = Array.from(refs, (ref) => logs[logOf(ref)]?.table.timeUsecs(rowOf(ref)) ?? NaN);
+  let lastUsecs = printed.find(Number.isFinite) ?? 0;
+  const times = printed.map((time) => (lastUsecs = Number.isNaN(time) ? lastUsecs : time));
+  // Logs Insights gives the newest event first, and several can have the same millisecond.
+  const direction = (times[0] ?? 0) > lastUsecs ? -1 : 1;
+  const order = [...times.keys()].sort(
+    (one, other) => (times[one] ?? 0) - (times[other] ?? 0) || direction * (one - other),
+  );
+  return RowRuns.of(order.map((index) => refs[index] ?? noEvent));
 }
 
 /** More restarts of the numbering than this suggest several HSMs. */

@@ -31,6 +31,7 @@ export class HsmEvents {
     const { boot, timeUsecs, sequence } = event;
     const { hsmEntry: hsm } = boot;
     if (!boot.isCurrent) this.beginBoot(event, sequence);
+    if (hsm.numbers !== 'some') learnNumbers(event);
     if (hsm.endedUsecs !== undefined && event.fields.facts.command !== 'end') this.resume(hsm);
     if (event.printedUsecs > timeUsecs) {
       const { ref, printedUsecs } = event;
@@ -242,4 +243,11 @@ export class HsmEvents {
       this.tables.keys.disconnect(connection, event);
     }
   }
+}
+
+/** An event without a time or an opcode may have lost its number to a cut. */
+function learnNumbers({ boot, fields, printedUsecs }: ReplayEvent): void {
+  if (!Number.isNaN(fields.sequence)) boot.hsmEntry.numbers = 'some';
+  else if (!Number.isNaN(printedUsecs) && fields.table.opcode(fields.row) !== undefined)
+    boot.hsmEntry.numbers = 'none';
 }

@@ -24,6 +24,8 @@ export interface Hsm {
   readonly renumbered: readonly TimedEvent[];
   /** Whether its events do not fit one HSM. */
   readonly isMixed: boolean;
+  /** `none` if no event has a sequence number, and `unknown` if no event has a time and an opcode either. */
+  readonly numbers: 'some' | 'none' | 'unknown';
   /** Its latest event; NaN if no event has a time. */
   readonly lastEvent: EventRef;
   /** Pairs of consecutive events between which the other HSMs logged two or more logins. */
@@ -69,6 +71,7 @@ export class HsmEntry implements Hsm {
   readonly transitions: HsmTransition[] = [];
   readonly renumbered: TimedEvent[] = [];
   isMixed = false;
+  numbers: Hsm['numbers'] = 'unknown';
   lastEvent = noEvent;
   readonly pauses: Hsm['pauses'][number][] = [];
   /** Its previous event, and how many logins the cluster had then. */

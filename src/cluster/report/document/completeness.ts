@@ -115,7 +115,7 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
       first <= last ? calendar.days(first, last) : '–',
       formatInteger(group.reduce((sum, name) => sum + (eventCounts.get(name) ?? 0), 0)),
       // Take the larger count: events removed since the checkpoint may also leave a gap, and must not count twice.
-      facts.record.isMixed
+      facts.record.isMixed || own.some(({ numbers }) => numbers === 'none')
         ? l10n.t('unknown')
         : formatInteger(Math.max(Number(countMissingEvents(gaps)), gone)),
     ];
@@ -193,6 +193,7 @@ function buildSegments(
     ...compared('same', 'verified'),
     ...compared('added', 'events'),
     ...verdict.findings
+      .filter(() => own.every(({ numbers }) => numbers !== 'none'))
       .filter(
         ({ rule, hsms: about, count }) =>
           rule.id === 'hsm-silent' && count === 1 && names.includes(about.join()),

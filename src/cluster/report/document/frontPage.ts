@@ -176,7 +176,10 @@ function describeInventory(input: DocumentFacts): DocText {
       l10n.t('changes cannot be counted, because the HSMs cannot be told apart.'),
     );
   const faults = facts.faultsSince();
-  if (faults.some(({ opcode, kind }) => opcode !== undefined || kind === 'unknown-opcodes'))
+  const hidesChanges = faults.some(
+    ({ opcode, kind }) => opcode !== undefined || kind === 'unknown-opcodes',
+  );
+  if (hidesChanges || facts.record.lacksNumbers)
     return statement(
       lead,
       l10n.t('changes cannot be counted, because not all events were audited.'),

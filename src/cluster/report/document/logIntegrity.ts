@@ -57,11 +57,11 @@ function describeUnverified(
   );
 }
 
-/** Lists the period's faults. An unreadable command counts in every period, and mixed HSMs have their own sentence. */
+/** Lists the period's faults. An unreadable command counts in every period, and `claimGaps` says why gaps cannot be counted. */
 function faultsOf(facts: RecordFacts): readonly Fault[] {
   const commandless = facts.faults.filter(({ kind }) => kind === 'no-command');
   return distinct([...facts.faultsSince(), ...commandless]).filter(
-    ({ kind }) => kind !== 'mixed-hsms',
+    ({ kind }) => kind !== 'mixed-hsms' && kind !== 'no-sequence',
   );
 }
 
@@ -98,11 +98,11 @@ function claimGaps({ facts }: DocumentFacts): Claim | undefined {
       pluralise(missing, '1 sequence number is missing', '{0} sequence numbers are missing'),
     ];
   }
+  const doubt = l10n.t('The log may be incomplete:');
+  if (facts.record.lacksNumbers)
+    return [doubt, l10n.t('missing events cannot be counted without sequence numbers')];
   if (!facts.record.isMixed) return undefined;
-  return [
-    l10n.t('The log may be incomplete:'),
-    l10n.t('missing events cannot be counted, because the HSMs cannot be told apart'),
-  ];
+  return [doubt, l10n.t('missing events cannot be counted, because the HSMs cannot be told apart')];
 }
 
 function claimPartialRead({ facts, files }: DocumentFacts): Claim | undefined {

@@ -7,7 +7,7 @@ import { formatUtc } from '../../../log/time/moments';
 import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import { uncomparedReason } from '../../checkpoints/checkpointTest';
 import { joinComparedRanges, formatRangeVerdict } from '../../checkpoints/ranges';
-import { formatHexRange } from '../../phrases';
+import { formatHexRange, formatUnnumbered, joinSentences } from '../../phrases';
 import { hsmsInPeriod } from '../periodFacts';
 import type { DocBlock, Inline, DocSection } from './document';
 import type { DocumentFacts } from './documentFacts';
@@ -183,10 +183,12 @@ function buildGapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly 
   const mixed = l10n.t(
     'A file holds events of several HSMs and does not say which wrote which. Missing events cannot be counted, and most senders are unknown.',
   );
+  const { isMixed, lacksNumbers, hsms } = facts.record;
+  const doubt = joinSentences(isMixed && mixed, lacksNumbers && formatUnnumbered(hsms));
   return [
     heading(l10n.t('Gaps in the sequence numbers')),
-    ...(facts.record.isMixed ? [{ kind: 'paragraph', text: mixed } as const] : []),
-    ...(facts.record.isMixed && gaps.length === 0 ? [] : table),
+    ...(doubt === '' ? [] : [{ kind: 'paragraph', text: doubt } as const]),
+    ...(doubt !== '' && gaps.length === 0 ? [] : table),
   ];
 }
 

@@ -290,6 +290,13 @@ describe('the MCP server', () => {
     }
   });
 
+  it('counts no missing events without sequence numbers', async () => {
+    const text = logins(0, 1).replaceAll(/^Sequence No.*\n/gm, '');
+    const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': text })]);
+    const { covers } = await assistant.page('overview');
+    assert.deepEqual([covers?.missingEvents, covers?.isFullyRead], [null, false]);
+  });
+
   it('says what is missing and what could not be read', async () => {
     const folder = folderWith({ 'hsm-aaaaaaaaaaa.log': logins(5, 6, 9) });
     const assistant = await start([folder, path.join(folder, 'gone.log')]);

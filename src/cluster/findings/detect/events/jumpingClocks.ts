@@ -12,7 +12,7 @@ import { listTransitions, type TransitionRow } from './hsmChanges';
 
 export const jumpingClocks: Detector<TransitionRow> = {
   rules: ['clock-jumped'],
-  needs: ['separate HSMs'],
+  needs: ['sequence numbers', 'separate HSMs'],
   isCircumstantial: true,
   *find(context) {
     const { facts, thresholds } = context;

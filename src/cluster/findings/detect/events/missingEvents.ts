@@ -51,7 +51,7 @@ function isGapOf({ hsm, from, inGapUsecs = NaN, lastSequence }: ExpiredTime, gap
 
 export const gapsInLogs: Detector<GapRow> = {
   rules: ['events-missing'],
-  needs: ['whole log', 'separate HSMs'],
+  needs: ['whole log', 'sequence numbers', 'separate HSMs'],
   *find(context) {
     const { record, toUsecs: end, unreadFromUsecs } = context.facts;
     const expired = record.logs.flatMap((log) => log.expired ?? []);

@@ -323,6 +323,16 @@ describe('the Findings view', () => {
     assert.match(coverageOf(paged), /Not everything could be audited/);
   });
 
+  it('says that missing events cannot be counted without sequence numbers @slow', () => {
+    const unnumbered = logs.map(({ name, log }) => ({
+      name,
+      log: AuditLog.of(log.text.replace(/^Sequence No.*\n/gm, '')),
+    }));
+    const model = explore('{}', undefined, unnumbered);
+    assert.match(JSON.stringify(model.overview.coverage), /counted without sequence numbers/);
+    assert.match(notesOf(shownFindings(model)), /Missing events cannot be counted for hsm-/);
+  });
+
   it('says that nothing was tested if the log has only certificate events', () => {
     const model = emptyExplorer(smallCluster());
     atOnce(

@@ -1,0 +1,158 @@
+import assert from 'node:assert/strict';
+import { generateSampleStreams } from '../../../../generators/sample/story';
+import { runCommand } from '../fakeIo';
+
+type Files = Record<string, string>;
+
+interface Report {
+  readonly hsms: readonly { readonly begins: boolean }[];
+  readonly findings: readonly { readonly rule: string; readonly sentence: string }[];
+  readonly notTested: readonly { readonly rule: string }[];
+  readonly assumptions: readonly { readonly id: string; readonly result: string }[];
+}
+
+const streams = generateSampleStreams(1).filter(({ name }) => name.startsWith('hsm-'));
+const firstHsm = streams[0]!.name;
+
+/** The sample, with a file for each HSM. */
+function editLogs(edit: (events: readonly string[], hsm: string) => readonly string[]): Files {
+  const files = streams.map(({ name, events }) => {
+    const texts = events.map(({ message }) => `${message}\n\n`);
+    return [`logs/${name}.log`, edit(texts, name).join('')] as const;
+  });
+  return Object.fromEntries(files);
+}
+
+/** Some columns of the sample's exports of keys, newest first, as a query gives them. */
+function buildQueryResult(): Files {
+  const rows = streams.flatMap(({ name, events }) =>
+    events
+      .filter(({ message }) => message.includes('CN_WRAP_KEY'))
+      .map(({ timestamp, message }) => {
+        const time = new Date(timestamp).toISOString().replace('T', ' ').slice(0, -1);
+        const key = /Secret Key Handle\s*: (\d+)/.exec(message)![1]!;
+        const session = /Session Handle\s*: (\w+)/.exec(message)![1]!;
+        return `${time},${name},CN_WRAP_KEY,${key},${session},SUCCESS\n`;
+      }),
+  );
+  const header = 'timestamp,logStream,opcode,privateKey,sessionHandle,responseText\n';
+  return { 'logs/exports.csv': header + rows.sort().reverse().join('') };
+}
+
+const unnumber = (event: string): string => event.replace(/^Sequence No.*\n/m, '');
+const unnumbered = editLogs((events) => events.map(unnumber));
+const audit = (files: Files, ...args: string[]) =>
+  runCommand(['audit', ...Object.keys(files).filter((name) => name !== 'rules'), ...args], files);
+const reportOf = async (files: Files, format = 'md'): Promise<string> =>
+  (await audit(files, '--format', format)).stdout;
+const jsonOf = async (files: Files) => JSON.parse(await reportOf(files, 'json')) as Report;
+const rulesOf = (rows: Report['notTested']): readonly string[] => rows.map(({ rule }) => rule);
+
+describe('the audit of events without sequence numbers @slow', () => {
+  const reassurance = /The log has no gaps|The cluster has \d|\| Never \||none was created/;
+
+  it('fails --fail-on with a finding for each HSM', async () => {
+    const { code, stdout } = await audit(buildQueryResult(), '--fail-on', 'high');
+    assert.equal(code, 1);
+    assert.equal(stdout.match(/^high: .*no event has a sequence number.*audited\]$/gm)?.length, 3);
+    assert.doesNotMatch(stdout, /Nothing is failing/);
+  });
+
+  it('says in every report that missing events cannot be counted', async () => {
+    for (const format of ['text', 'md', 'html', 'json', 'csv', 'sarif'])
+      assert.match(await reportOf(unnumbered, format), /events cannot be counted/, format);
+  });
+
+  it('claims neither completeness nor that a key was never exported', async () => {
+    assert.match(await reportOf(editLogs((events) => events)), /no gaps[^]*\| Never \|/);
+    const report = await reportOf(unnumbered);
+    assert.doesNotMatch(report, reassurance);
+    assert.match(report, /Gaps in the sequence numbers\s+Missing events cannot.*\s+(?!None)\S/);
+    assert.ok((await jsonOf(unnumbered)).hsms.every(({ begins }) => !begins));
+  });
+
+  it('says only that the log has no login of an idle user', async () => {
+    const idle = { id: 'idle', title: 'Idle', level: 'high', table: 'users' };
+    const rules = JSON.stringify({ rules: [{ ...idle, where: { silence: { atLeast: '5d' } } }] });
+    const sentencesOf = async (files: Files) =>
+      (await audit({ ...files, rules }, '--rules', 'rules')).stdout;
+    assert.match(await sentencesOf(editLogs((events) => events)), /has not logged in for/);
+    assert.match(await sentencesOf(unnumbered), /has no login in the last/);
+  });
+
+  it('lists what needs numbers as not tested', async () => {
+    const { notTested, assumptions } = await jsonOf(unnumbered);
+    for (const rule of ['events-missing', 'clock-jumped', 'few-officers'])
+      assert.ok(rulesOf(notTested).includes(rule), rule);
+    assert.equal(assumptions.find(({ id }) => id === 'rare-gaps')?.result, 'not-seen');
+  });
+
+  it('keeps its caveats when an exception closes the finding', async () => {
+    const where = { kind: 'no-sequence' };
+    const exceptions = [{ rule: 'not-audited', where, reason: 'A query', until: '2099-01-01' }];
+    const files = { ...buildQueryResult(), rules: JSON.stringify({ exceptions }) };
+    const { code, stdout } = await audit(files, '--rules', 'rules', '--fail-on', 'high');
+    assert.equal(code, 0);
+    assert.match(stdout, /Missing events cannot be counted/);
+    assert.doesNotMatch(stdout, /Nothing is failing/);
+    const report = await audit(files, '--rules', 'rules', '--format', 'md');
+    assert.doesNotMatch(report.stdout, reassurance);
+  });
+
+  it('gives life and state a note', async () => {
+    for (const args of [['life', '--key', '262155'], ['state']]) {
+      const { code, stderr } = await runCommand([...args, 'logs'], unnumbered);
+      assert.equal(code, 0);
+      assert.match(stderr, /Missing events cannot be counted for hsm-/);
+    }
+  });
+
+  it('finds the same if they are newest first', async () => {
+    const reversed = editLogs((events) => events.map(unnumber).reverse());
+    const sentencesOf = async (files: Files) =>
+      (await jsonOf(files)).findings.map(({ sentence }) => sentence);
+    assert.deepEqual(await sentencesOf(reversed), await sentencesOf(unnumbered));
+  });
+
+  it('keeps the findings on first logins', async () => {
+    const { findings } = await jsonOf(unnumbered);
+    assert.ok(findings.some(({ sentence }) => sentence.includes('for the first time in')));
+  });
+
+  it('counts the gaps of the HSMs that have numbers', async () => {
+    const files = editLogs((events, hsm) =>
+      hsm === firstHsm ? events.map(unnumber) : events.toSpliced(100, 2),
+    );
+    const report = await reportOf(files);
+    assert.deepEqual(report.match(/(?<=^\| hsm-.* \| )\w+(?= \|$)/gm)?.slice(0, 3), [
+      'unknown',
+      '2',
+      '2',
+    ]);
+    assert.ok(rulesOf((await jsonOf(files)).findings).includes('events-missing'));
+  });
+
+  describe('beside events with numbers', () => {
+    const damage = (event: string): string => unnumber(event).replace(/^Reboot.*\n/m, '');
+    const cases: Readonly<Record<string, () => Files>> = {
+      'one damaged event': () =>
+        editLogs((events) => events.with(50, damage(events[50]!)).toSpliced(100, 30)),
+      'an export beside the full log': () => ({
+        ...editLogs((events) => events.toSpliced(100, 1)),
+        ...buildQueryResult(),
+      }),
+      'an HSM that has only a Time line': () => ({
+        ...editLogs((events) => events.toSpliced(100, 1)),
+        'logs/hsm-ddddddddddd.log': `${/^Time.*/.exec(streams[0]!.events[0]!.message)![0]}\n`,
+      }),
+    };
+    for (const [name, createFiles] of Object.entries(cases)) {
+      it(`still finds the gaps with ${name}`, async () => {
+        const { findings } = await jsonOf(createFiles());
+        assert.ok(rulesOf(findings).includes('events-missing'));
+        assert.ok(!rulesOf(findings).includes('clock-jumped'));
+        assert.ok(!findings.some(({ sentence }) => sentence.includes('has a sequence number')));
+      });
+    }
+  });
+});
