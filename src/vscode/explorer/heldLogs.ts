@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import * as vscode from 'vscode';
 import { toExploredLog } from '../../answers/explorerModel/exploredLog';
 import type { ExplorerFacts } from '../../answers/explorerModel/explorerFacts';
@@ -99,7 +100,8 @@ export class HeldExplorerLogs implements HeldLogs {
     return tabFetches.run(name, (cancelled) => {
       const cancel = (): void => source.loading.cancel(cancelledFetchError(name));
       cancelled.addEventListener('abort', cancel, { signal: this.closed.signal });
-      return reading;
+      // A read that waits for another tab's does not end when its own tab closes.
+      return Promise.race([reading, once(this.closed.signal, 'abort').then(() => undefined)]);
     });
   }
 

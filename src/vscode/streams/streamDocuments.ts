@@ -11,6 +11,7 @@ import type { VirtualFile, VirtualFileSource } from '../files/readonlyFiles';
 import { DocumentOwners } from '../files/documentOwners';
 import { cancelledFetchError, TabFetches } from '../files/tabFetches';
 import { isCancellation } from '../platform/cancellation';
+import { sameUri } from '../platform/openTexts';
 import { PinnedConnection } from '../platform/pinnedConnection';
 import { parseStreamUri, type StreamAddress } from '../addresses/streamAddress';
 import type { StreamStore } from './streamStore';
@@ -85,12 +86,18 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     const stream = this.require(uri);
     if (stream.isLoaded) return this.open(uri);
     const name = stream.address.stream;
-    const fetch = (cancelled: AbortSignal): Promise<FetchedLog> =>
-      this.open(uri, cancelled)
-        .catch((error: unknown) => {
-          throw cancelled.aborted && isCancellation(error) ? cancelledFetchError(name) : error;
-        })
-        .finally(() => this.restoring.delete(stream));
+    const fetch = async (cancelled: AbortSignal): Promise<FetchedLog> => {
+      // If its connection is edited meanwhile, the stream leaves `streams`, and nothing else stops it.
+      const closing = this.owners.onDidClose((one) => sameUri(one, uri) && stream.stopFetching());
+      try {
+        return await this.open(uri, cancelled);
+      } catch (error) {
+        throw cancelled.aborted && isCancellation(error) ? cancelledFetchError(name) : error;
+      } finally {
+        closing.dispose();
+        this.restoring.delete(stream);
+      }
+    };
     return getOrAdd(this.restoring, stream, () => this.tabFetches.run(name, fetch));
   }
 

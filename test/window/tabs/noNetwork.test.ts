@@ -115,12 +115,24 @@ describe('a text tab that is restored while AWS does not answer', () => {
     assert.equal(await incomplete().count(), 0);
   });
 
-  it('takes its notification away when it closes', async () => {
+  it('takes its notification away when it closes, even after an edit of its connection', async () => {
     await openRaw(stream);
     await reloadOffline();
+    await lab.connect(lab.otherAccount);
     await window().runCommand('View: Close Editor');
     await toasts('Still fetching').waitFor({ state: 'detached' });
     assert.deepEqual(await window().notifications(), []);
+  });
+
+  it('takes the notification of an explorer’s text away when it closes', async () => {
+    await openDecoded();
+    await showAsText();
+    await reloadOffline();
+    // The explorer below it then fetches the same cluster, and goes first.
+    await window().runCommand('View: Move Editor into Next Group');
+    await explorer.search.waitFor();
+    await window().page.locator('.tab', { hasText: '.hsmdecoded' }).click({ button: 'middle' });
+    await toasts('Still fetching').waitFor({ state: 'detached' });
   });
 
   describe('and has no cached events', () => {
