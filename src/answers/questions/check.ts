@@ -178,14 +178,16 @@ function createFindingFilter(
       const times = ends.map((row) => table.timeUsecs(row));
       return !period || !(Math.max(...times) < period.from || Math.min(...times) >= period.to);
     };
-    // Otherwise one old event without a time would select its finding in every period.
-    const timed = (row: number): number => Math.max(0, table.timedRow(row));
+    // Among many events, one without a time takes its neighbour's, or it would select them in every period.
+    const timed = (row: number): number =>
+      table.timedRow(row) < 0 ? row + 1 : table.timedRow(row);
     return ({ row, related = row, covers }) => {
-      if (isInPeriod(row, related) && rows?.has(row) !== false) return true;
-      if (covers === 'stream') return count > 0;
-      const isSelected = (one: number, at: number): boolean =>
-        rows?.has(one) !== false && isInPeriod(timed(one), timed(covers?.related?.[at] ?? one));
-      return covers?.rows.some(isSelected) === true;
+      if (covers === 'stream' && count > 0) return true;
+      if (typeof covers !== 'object') return rows?.has(row) !== false && isInPeriod(row, related);
+      return covers.rows.some(
+        (one, at) =>
+          rows?.has(one) !== false && isInPeriod(timed(one), timed(covers.related?.[at] ?? one)),
+      );
     };
   };
 }

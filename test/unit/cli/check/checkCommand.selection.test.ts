@@ -67,12 +67,16 @@ describe('check with a selection', () => {
     assert.deepEqual((await check(repeating(80, 100), ...since)).codes, []);
   });
 
-  it('passes if an old event of a widespread fault has no time', async () => {
-    const cut = events.map((event, at) => (at < 90 ? event.replace(/^Session.*\n/m, '') : event));
-    const files = inOneFile(cut.with(50, cut[50]!.replace(/^Time.*\n/, '')));
-    assert.deepEqual((await check(files)).codes, ['cut-event']);
-    assert.deepEqual((await check(files, ...since)).codes, []);
-  });
+  for (const untimed of [0, 10, 50]) {
+    it(`passes if event ${untimed} of an old widespread fault has no time`, async () => {
+      const cut = events.map((event, at) =>
+        at >= 10 && at < 90 ? event.replace(/^Session.*\n/m, '') : event,
+      );
+      const files = inOneFile(cut.with(untimed, cut[untimed]!.replace(/^Time.*\n/, '')));
+      assert.deepEqual((await check(files)).codes, ['cut-event']);
+      assert.deepEqual((await check(files, ...since)).codes, []);
+    });
+  }
 
   it('says that a stream lacks a line if it has a selected event', async () => {
     const cut = events.map((event) => event.replace(/^Sequence No.*\n/m, ''));
