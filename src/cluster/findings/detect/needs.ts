@@ -47,7 +47,7 @@ export function explainLack(
 export function findUnmetNeed(needs: readonly Need[], context: AuditContext): string | undefined {
   const { facts, thresholds, length } = context;
   const reasonOf = (need: Need): string | undefined => {
-    if (typeof need === 'function') return lengthReason(need(thresholds), length);
+    if (typeof need === 'function') return lengthReason(facts, need(thresholds), length);
     if (need !== 'all HSMs') return explainLack(facts, need);
     const hadSeveral = facts.record.hsms.some(
       ({ firstUsecs }) => facts.hsmsAt(firstUsecs).length > 1,
@@ -66,9 +66,14 @@ export const oneHsmReason = (): string =>
 export const firstDayReason = (): string =>
   l10n.t('It needs the complete log from the cluster’s first day.');
 
-export function lengthReason(needed: number, length: number): string | undefined {
+export function lengthReason(
+  facts: RecordFacts,
+  needed: number,
+  length: number,
+): string | undefined {
   if (length >= needed) return undefined;
   const [least, most] = [formatLength(needed), formatLength(length)];
+  if (facts.record.lacksNumbers) return l10n.t('It needs {0} of log without a gap.', least);
   return least === most
     ? l10n.t(
         'It needs {0} of log without a gap, and the log is {1} short.',

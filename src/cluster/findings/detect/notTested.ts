@@ -62,6 +62,7 @@ function explainColumn(
       return (
         explainLack(facts, 'separate HSMs', 'whole log') ??
         lengthReason(
+          facts,
           least,
           facts.readUntilUsecs -
             Math.max(facts.firstUsecs, facts.completeSinceUsecsAt(facts.readUntilUsecs)),
@@ -87,7 +88,7 @@ function explainColumn(
         ? undefined
         : l10n.t('{0} does not show that a quorum was set.', logName);
     case 'hsmAge': {
-      const reason = lengthReason(least, endUsecs - facts.firstUsecs);
+      const reason = lengthReason(facts, least, endUsecs - facts.firstUsecs);
       return (
         reason && (facts.unread.isEmpty ? reason : (explainLack(facts, 'whole log') ?? reason))
       );

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
+import { writeFile } from 'node:fs/promises';
+import * as path from 'node:path';
 import { generateSampleStreams } from '../../../../generators/sample/story';
-import { runCommand } from '../fakeIo';
+import { projectRoot } from '../../../host/projectPaths';
+import { temporaryFolder } from '../../../host/temporaryFolder';
+import { runCommand, runOnDisk } from '../fakeIo';
 
 type Files = Record<string, string>;
 
@@ -46,10 +50,12 @@ const audit = (files: Files, ...args: string[]) =>
 const reportOf = async (files: Files, format = 'md'): Promise<string> =>
   (await audit(files, '--format', format)).stdout;
 const jsonOf = async (files: Files) => JSON.parse(await reportOf(files, 'json')) as Report;
-const rulesOf = (rows: Report['notTested']): readonly string[] => rows.map(({ rule }) => rule);
+const rulesOf = (rows: readonly { rule: string }[]): readonly string[] =>
+  rows.map(({ rule }) => rule);
 
 describe('the audit of events without sequence numbers @slow', () => {
-  const reassurance = /The log has no gaps|The cluster has \d|\| Never \||none was created/;
+  const reassurance =
+    /The log has no gaps|without a gap, and|The cluster has \d|\| Never \||none was created/;
 
   it('fails --fail-on with a finding for each HSM', async () => {
     const { code, stdout } = await audit(buildQueryResult(), '--fail-on', 'high');
@@ -67,7 +73,7 @@ describe('the audit of events without sequence numbers @slow', () => {
     assert.match(await reportOf(editLogs((events) => events)), /no gaps[^]*\| Never \|/);
     const report = await reportOf(unnumbered);
     assert.doesNotMatch(report, reassurance);
-    assert.match(report, /Gaps in the sequence numbers\s+Missing events cannot.*\s+(?!None)\S/);
+    assert.match(report, /Gaps in the sequence numbers\s+Missing events cannot.*\n+(?!None)\S/);
     assert.ok((await jsonOf(unnumbered)).hsms.every(({ begins }) => !begins));
   });
 
@@ -85,6 +91,19 @@ describe('the audit of events without sequence numbers @slow', () => {
     for (const rule of ['events-missing', 'clock-jumped', 'few-officers'])
       assert.ok(rulesOf(notTested).includes(rule), rule);
     assert.equal(assumptions.find(({ id }) => id === 'rare-gaps')?.result, 'not-seen');
+  });
+
+  it('does not compare a list of keys with a log that may be incomplete', async () => {
+    const list = path.join(projectRoot, 'sample/cluster-sampledemo2/key-list-2026-04-17.json.gz');
+    const folder = await temporaryFolder('cloudhsm-unnumbered');
+    try {
+      for (const [name, text] of Object.entries(unnumbered))
+        await writeFile(path.join(folder.path, path.basename(name)), text);
+      const { stdout } = await runOnDisk(['audit', folder.path, list]);
+      assert.match(stdout, /key-not-logged: It needs the complete log/);
+    } finally {
+      await folder.remove();
+    }
   });
 
   it('keeps its caveats when an exception closes the finding', async () => {

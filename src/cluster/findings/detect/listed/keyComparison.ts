@@ -48,7 +48,8 @@ export function findUnloggedKeys(
   listing: ComparedListing,
 ): readonly KeyComparison[] {
   const { record } = facts;
-  const isWhole = record.isFromStart && findInitialisationUsecs(facts) > -Infinity;
+  const isWhole =
+    record.isFromStart && !record.lacksNumbers && findInitialisationUsecs(facts) > -Infinity;
   const reason = isWhole
     ? (explainBlindSpot(facts, -Infinity, listing) ?? explainEarlyEnd(facts, listing))
     : firstDayReason();

@@ -105,11 +105,12 @@ describe('the requirement of a detector', () => {
   });
 
   it('says “1 hour short” if the required and the actual length of the log both round to 90 days', () => {
+    const { facts } = contextOfScenario(logOfDays(2));
     assert.match(
-      lengthReason(90 * dayUsecs, 90 * dayUsecs - hourUsecs) ?? '',
+      lengthReason(facts, 90 * dayUsecs, 90 * dayUsecs - hourUsecs) ?? '',
       /the log is 1 hour short\.$/,
     );
-    assert.match(lengthReason(90 * dayUsecs, 10 * dayUsecs) ?? '', /the log has 10 days\.$/);
+    assert.match(lengthReason(facts, 90 * dayUsecs, 10 * dayUsecs) ?? '', /the log has 10 days\.$/);
   });
 });
 
