@@ -161,6 +161,7 @@ export class FetchedStream extends FetchedLog {
 
   /** Loads the stream from a given time, unless the result is empty or too large (`canShow`). */
   private async restore(from: number, signal: AbortSignal, again?: MsRange): Promise<RangeRead> {
+    // An event just before `from`, and none at it, shows that `from` is the `startMs` of a whole stream.
     const range = { from: Math.max(0, from - 1), to: endOfTimeMs };
     const wider = await this.readRange(range, signal, again);
     const read = { ...wider, events: eventsInRange(wider.events, from, endOfTimeMs) };
@@ -168,7 +169,6 @@ export class FetchedStream extends FetchedLog {
     if (this.isLoaded || !canShow(read)) signal.throwIfAborted();
     if (!canShow(read)) return read;
     const { events, unread } = read;
-    // A part of a stream begins at an event. A whole one begins at `startMs`, a millisecond after one.
     const isWhole =
       from === 0 || (events.length < wider.events.length && events[0]?.timestamp !== from);
     this.fetched = new StreamText();

@@ -129,7 +129,7 @@ export class ServiceClient<Api> {
     const connection = await this.connection(opened);
     const isGone = classifyAwsError(awsErrorOf(error), connection) === 'logGroupGone';
     const { logGroup, operation } = target;
-    // The requests that explain an error name no log group, or list groups. They must start no further ones.
+    // A request that explains an error must start no further one. It is `DescribeLogGroups`, or names no log group.
     const isExplained = isGone && logGroup !== undefined && operation !== 'DescribeLogGroups';
     const [similarGroups, whyUnlogged] = isExplained
       ? await Promise.all([
