@@ -179,8 +179,9 @@ function createFindingFilter(
       return !period || !(Math.max(...times) < period.from || Math.min(...times) >= period.to);
     };
     // Among many events, one without a time takes its neighbour's, or it would select them in every period.
-    const timed = (row: number): number =>
-      table.timedRow(row) < 0 ? row + 1 : table.timedRow(row);
+    let firstTimed = 0;
+    while (firstTimed < table.length && Number.isNaN(table.timeUsecs(firstTimed))) firstTimed++;
+    const timed = (row: number): number => Math.max(firstTimed, table.timedRow(row));
     return ({ row, related = row, covers }) => {
       if (covers === 'stream' && count > 0) return true;
       if (typeof covers !== 'object') return rows?.has(row) !== false && isInPeriod(row, related);

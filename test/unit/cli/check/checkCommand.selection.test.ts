@@ -67,12 +67,14 @@ describe('check with a selection', () => {
     assert.deepEqual((await check(repeating(80, 100), ...since)).codes, []);
   });
 
-  for (const untimed of [0, 10, 50]) {
-    it(`passes if event ${untimed} of an old widespread fault has no time`, async () => {
+  for (const untimed of [[0], [0, 1], [10], [50]]) {
+    it(`passes if event ${untimed.join(' and ')} of an old widespread fault has no time`, async () => {
       const cut = events.map((event, at) =>
         at >= 10 && at < 90 ? event.replace(/^Session.*\n/m, '') : event,
       );
-      const files = inOneFile(cut.with(untimed, cut[untimed]!.replace(/^Time.*\n/, '')));
+      const files = inOneFile(
+        cut.map((event, at) => (untimed.includes(at) ? event.replace(/^Time.*\n/, '') : event)),
+      );
       assert.deepEqual((await check(files)).codes, ['cut-event']);
       assert.deepEqual((await check(files, ...since)).codes, []);
     });
