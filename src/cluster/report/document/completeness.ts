@@ -184,6 +184,7 @@ function buildSegments(
           to,
         };
       });
+  const canShowGaps = own.every(({ numbers }) => numbers !== 'none');
   const all: BarSegment[] = [
     ...own.map(({ firstUsecs, lastUsecs }): BarSegment => ({
       kind: 'events',
@@ -192,8 +193,7 @@ function buildSegments(
     })),
     ...compared('same', 'verified'),
     ...compared('added', 'events'),
-    ...verdict.findings
-      .filter(() => own.every(({ numbers }) => numbers !== 'none'))
+    ...(canShowGaps ? verdict.findings : [])
       .filter(
         ({ rule, hsms: about, count }) =>
           rule.id === 'hsm-silent' && count === 1 && names.includes(about.join()),

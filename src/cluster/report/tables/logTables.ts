@@ -17,8 +17,8 @@ export function buildLogTables({
 }: TableFacts): readonly ReportTable[] {
   const { record, fromUsecs, endUsecs } = facts;
   const names = new Set(hsmsInPeriod(facts).map(({ name }) => name));
-  const unbegun = new Set(record.gaps.flatMap(({ hsm, isBeginning }) => (isBeginning ? hsm : [])));
-  for (const { name, numbers } of record.hsms) if (numbers === 'none') unbegun.add(name);
+  const noStart = new Set(record.gaps.flatMap(({ hsm, isBeginning }) => (isBeginning ? hsm : [])));
+  for (const { name, numbers } of record.hsms) if (numbers === 'none') noStart.add(name);
   return [
     {
       name: 'files',
@@ -30,7 +30,7 @@ export function buildLogTables({
       columns: { ...hsmColumns(), ...forms('begins') },
       rows: after.hsms
         .filter(({ name }) => names.has(name))
-        .map((hsm) => ({ ...hsm, begins: !unbegun.has(hsm.name) })),
+        .map((hsm) => ({ ...hsm, begins: !noStart.has(hsm.name) })),
     },
     {
       name: 'gaps',
