@@ -145,6 +145,10 @@ export class EventCache extends CacheDirectory<EventCacheOptions> {
       const state = await checkSegment(files, cache.folder, segment).catch(() => 'damaged');
       if (state === 'intact' || state === 'noChecksum') this.checked.add(segment.id);
       else await cache.remove(segment);
+      if (state !== 'removed') continue;
+      // Another window has replaced it. A fetch that missed the successor would hide its expired events.
+      await cache.refresh();
+      return this.discardUnusable(cache, range);
     }
   }
 

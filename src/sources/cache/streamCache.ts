@@ -84,12 +84,16 @@ export class StreamCache {
     const before = new Set(this.segments.map(({ id }) => id));
     const names = await this.files.list(this.folder);
     const found: SegmentName[] = [];
-    this.hasDamage = false;
+    const broken: string[] = [];
     for (const segment of names.flatMap((name) => parseIndexFileName(name) ?? [])) {
       // Segments are immutable, so one check is enough.
       if (before.has(segment.id) || (await this.isWhole(segment))) found.push(segment);
-      else this.hasDamage = true;
+      else broken.push(indexFileName(segment));
     }
+    // If another window has just replaced a segment, the first listing may lack its successor.
+    const listed = new Set(broken.length === 0 ? [] : await this.files.list(this.folder));
+    if (broken.some((name) => !listed.has(name))) return this.refresh();
+    this.hasDamage = broken.length > 0;
     const ids = new Set(found.map(({ id }) => id));
     const since = this.segments.filter(({ id }) => !before.has(id) && !ids.has(id));
     this.segments = [...found, ...since].filter(({ id }) => !this.removed.has(id));
