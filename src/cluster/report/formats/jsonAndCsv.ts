@@ -26,7 +26,7 @@ export function createJsonWriter(report: ReportTables): ReportWriter {
         yield `,\n${jsonString(name)}:[`;
         let before = '\n';
         for (const table of tables.filter((one) => one.name === name)) {
-          const members = { ...table.columns, ...table.appended, ...table.inJson };
+          const members = { ...table.columns, ...table.inJson };
           for (const row of table.rows) {
             yield before + formatRowJson(members, row);
             before = ',\n';
@@ -49,23 +49,16 @@ export function createJsonWriter(report: ReportTables): ReportWriter {
 export function createCsvWriter(report: ReportTables): ReportWriter {
   const { tables } = report;
   const evidence = evidenceTable();
-  const whole = tables.map((one) => ({ ...one, columns: { ...one.columns, ...one.appended } }));
-  const keys = csvKeys([...tables.map(originalColumns), evidence, ...tables, ...whole]);
+  const keys = csvKeys([...tables, evidence]);
   return {
     evidence: report.evidence,
     *head() {
       yield csvHead(keys);
-      for (const table of whole) for (const row of table.rows) yield csvRow(keys, table, row);
+      for (const table of tables) for (const row of table.rows) yield csvRow(keys, table, row);
     },
     event: (event) => csvRow(keys, evidence, { ...event }),
     tail: () => '',
   };
-}
-
-function originalColumns({ columns: all, added = [] }: ReportTable): Pick<ReportTable, 'columns'> {
-  const isReleased = ([key]: readonly [string, unknown]): boolean =>
-    added !== 'all' && !added.includes(key);
-  return { columns: Object.fromEntries(Object.entries(all).filter(isReleased)) };
 }
 
 function evidenceTable(): Pick<ReportTable, 'name' | 'columns'> {

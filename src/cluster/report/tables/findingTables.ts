@@ -32,7 +32,6 @@ function incidentTable({ verdict, citations }: TableFacts): ReportTable {
       ...forms('id', 'level', 'headline', 'time', 'ongoing', 'review', 'last', 'steps', 'why'),
       ...forms('innocent', 'advice', 'users', 'keys', 'hsms', 'findings', 'through', 'evidence'),
     },
-    added: 'all',
     inJson: forms('reasons', 'covers', 'news', 'group'),
     rows: verdict.incidents.map((incident) => {
       const {
@@ -84,7 +83,6 @@ function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable
   return {
     name: 'reviews',
     columns: forms('incident', 'reason', 'by', 'holds', 'date'),
-    added: 'all',
     rows: (rules.reviews ?? []).map((review) => {
       const { incident, reason, by = null, date = null } = review;
       const found = byId.get(incident);
@@ -99,14 +97,12 @@ function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable
 const maxGaps = 5;
 
 function findingTable({ citations }: TableFacts, found: readonly DescribedFinding[]): ReportTable {
-  const added = ['last', 'count', 'why', 'users', 'keys', 'hsms', 'incident', 'review'];
   return {
     name: 'findings',
     columns: {
       ...forms('time', 'rule', 'level', 'title', 'sentence', 'sure', 'gaps', 'exception'),
-      ...forms('evidence', ...added),
+      ...forms('evidence', 'last', 'count', 'why', 'users', 'keys', 'hsms', 'incident', 'review'),
     },
-    added,
     inJson: forms('basis'),
     rows: found.map((finding): RecordRow => {
       const {
@@ -181,7 +177,6 @@ function routineTable({ verdict, citations }: TableFacts): ReportTable {
       ...forms('who', 'user', 'what', 'verb', 'object', 'howOften', 'count', 'days', 'since'),
       ...forms('last', 'evidence'),
     },
-    added: 'all',
     rows: verdict.routine.map(({ user = null, firstUsecs, lastUsecs, perDay, events, ...row }) =>
       citations.cite({ ...row, user, since: firstUsecs, last: lastUsecs, days: perDay.length }, [
         events[0],
@@ -195,7 +190,6 @@ function notTestedTable({ verdict }: TableFacts): ReportTable {
   return {
     name: 'notTested',
     columns: forms('rule', 'title', 'cause', 'reason'),
-    added: 'all',
     rows: verdict.notTested.map(({ rule, ...row }) => ({
       ...row,
       rule: rule.id,
@@ -208,7 +202,6 @@ function assumptionTable({ verdict }: TableFacts): ReportTable {
   return {
     name: 'assumptions',
     columns: forms('id', 'claim', 'result', 'occasions', 'held', 'missedDays', 'unit'),
-    added: 'all',
     rows: verdict.assumptions.map(({ explains: _explains, ...row }) => row),
   };
 }

@@ -32,13 +32,11 @@ export function* buildKeyTables(input: TableFacts): Steps<readonly ReportTable[]
     {
       name: 'keyMoves',
       columns: forms('time', 'change', 'keys', 'by', 'sure', 'evidence', 'wrappingKey'),
-      added: ['wrappingKey'],
       rows: yield* buildCommandRows(input, (verb) => Object.hasOwn(moves, verb)),
     },
     {
       name: 'attributeChanges',
       columns: forms('time', 'keys', 'by', 'sure', 'evidence'),
-      added: 'all',
       rows: yield* buildCommandRows(input, (verb) => verb === 'modify'),
     },
   ];

@@ -46,7 +46,6 @@ export function buildBackupTable({ verdict, citations }: TableFacts): ReportTabl
   return {
     name: 'backups',
     columns: forms('time', 'change', 'hsm', 'evidence'),
-    added: 'all',
     rows: listBackupEvents(verdict).map((row) => citations.cite(row, [row.event])),
   };
 }
@@ -56,7 +55,6 @@ export function buildListingTable({ facts, after }: TableFacts): ReportTable {
   return {
     name: 'listings',
     columns: forms('name', 'sha256', 'time', 'timeFrom', 'matched', 'living', 'applied', 'partial'),
-    added: 'all',
     rows: after.listings.map((one, at) => ({
       ...one,
       name: one.file,
@@ -87,7 +85,6 @@ export function buildCheckpointTables({ checkpoint }: TableFacts): readonly Repo
     {
       name: 'checkpoint',
       columns: forms('name', 'sha256', 'made', 'result', 'events', 'reason'),
-      added: 'all',
       rows,
     },
     {
@@ -97,7 +94,6 @@ export function buildCheckpointTables({ checkpoint }: TableFacts): readonly Repo
         last: {},
         ...forms('events'),
       },
-      added: 'all',
       rows: ranges,
     },
   ];

@@ -49,7 +49,6 @@ export function* buildReportTables(request: ReportRequest): Steps<ReportTables> 
     {
       name: 'controls',
       columns: forms('standard', 'requirement', 'asks', 'sections', 'shows'),
-      added: ['shows'],
       rows: listControls().map((control) => ({ ...control })),
     },
     ...buildLogTables(input),

@@ -4,19 +4,16 @@ import type { ClusterInventory } from '../../findings/activity/inventory/invento
 import { keyColumns, userColumns } from '../../findings/activity/inventory/inventoryColumns';
 import type { EventRefs, EventRef } from '../../record/recordLog';
 import type { StateChanges } from '../../record/stateChanges';
+import type { RecordColumns } from '../columns';
 import type { ColumnForms, RecordRow } from '../recordTable';
 import type { ReportRequest } from '../report';
-import { changeColumns, columnsInVersion } from '../stateTables';
+import { changeColumns } from '../stateTables';
 
 /** A table for JSON and CSV. Its `evidence` column has the numbers of the events that each row cites. */
 export interface ReportTable {
   readonly name: string;
   readonly columns: ColumnForms;
   readonly rows: readonly RecordRow[];
-  /** Columns that came after the first release. CSV puts them last, so that the others keep their places. */
-  readonly added?: readonly string[] | 'all';
-  /** Columns that came later still, which CSV puts after all others. */
-  readonly appended?: ColumnForms;
   /** Further columns, which CSV leaves out. */
   readonly inJson?: ColumnForms;
 }
@@ -66,14 +63,10 @@ export function buildEndTables(
   name: 'users' | 'keys',
   rowsOf: (state: ClusterInventory) => readonly { readonly event: EventRef | undefined }[],
 ): readonly ReportTable[] {
-  const all = name === 'users' ? userColumns() : keyColumns();
-  const [first, second] = [columnsInVersion(all, 1), columnsInVersion(all, 2)];
-  const listed = Object.keys(second).filter((key) => !(key in first) && key !== 'labelInferred');
+  const columns: RecordColumns = name === 'users' ? userColumns() : keyColumns();
   const table = (state: ClusterInventory, end: string): ReportTable => ({
     name: name + end,
-    columns: { ...first, ...forms('evidence', ...listed) },
-    added: listed,
-    appended: columnsInVersion(all, Infinity),
+    columns: { ...columns, ...forms('evidence') },
     rows: rowsOf(state).map((row) =>
       citations.cite(row, row.event === undefined ? [] : facts.evidenceOf(row.event)),
     ),

@@ -29,14 +29,13 @@ describe('the inferred facts about users and keys', () => {
       assert.doesNotMatch(await stdoutOf('state', '--format', format), /lastExport|lockedOut/);
   });
 
-  it('are in the audit report, and in the last columns of its CSV', async () => {
+  it('are in the audit report, and in its CSV', async () => {
     const text = await stdoutOf('audit', '--format', 'md');
     assert.match(text, /\| Role \| Locked \|.*\n.*\n\| bob \| Crypto user \| \WYes\W \|/);
     assert.match(text, /\| Last export \|.*\n.*\n\| 7 .*\Wbob\W \| \WYes\W .* 2 March \| 1 HSM \|/);
-    assert.match(
-      await stdoutOf('audit', '--format', 'csv'),
-      /^.*,lockedOut,labelInferred,neverExtractable,lastExport,inferredOwner\r\n/,
-    );
+    const [header = ''] = (await stdoutOf('audit', '--format', 'csv')).split('\r\n');
+    for (const column of ['lockedOut', 'neverExtractable', 'lastExport', 'inferredOwner'])
+      assert.ok(header.split(',').includes(column), column);
   });
 });
 
