@@ -30,10 +30,7 @@ export function renderAuditHeader(
   const isWhole = !record.isMixed && countMissingEvents(facts.readGapsBetween(begin, end)) === 0n;
   const cluster = record.ids().filter((id) => id.startsWith('cluster-'));
   const period = l10n.t('From {0} to {1}', clock(begin), clock(end));
-  // Scripts read the first line of a pipe, which therefore has only the period.
-  const title = style.isForPeople
-    ? [isLocal ? period : `${period} UTC`, ...cluster].join(' · ')
-    : period;
+  const title = [isLocal ? period : `${period} UTC`, ...cluster].join(' · ');
   const lines = [title, ...(isWhole ? [] : [formatMissingTotal(facts)])];
   return [...lines, ...notes].map((line) => style.wrap(line));
 }

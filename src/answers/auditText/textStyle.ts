@@ -8,8 +8,6 @@ export interface TextStyle {
   /** Formats Unix µs, to the second. */
   readonly clock: (usecs: number) => string;
   readonly isLocal: boolean;
-  /** False for a pipe, whose first line scripts read. */
-  readonly isForPeople: boolean;
   /** In columns; undefined if lines are not wrapped. */
   readonly width: number | undefined;
   readonly styled: (look: 'red' | 'magenta' | 'bold' | 'dim', text: string) => string;
@@ -24,7 +22,6 @@ export interface TextStyle {
 export const plainStyle: TextStyle = {
   clock: formatUtc,
   isLocal: false,
-  isForPeople: true,
   width: undefined,
   styled: (_look, text) => text,
   wrap: (text, head = '') => head + text.replaceAll(noBreak, ' '),

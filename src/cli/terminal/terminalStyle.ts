@@ -10,7 +10,6 @@ export function createTerminalStyle(io: Io, isLocal: boolean): TextStyle {
     clock: (usecs) =>
       (isLocal ? formatLocalIso(usecs, 0)?.replace('.', '') : undefined) ?? formatUtc(usecs),
     isLocal,
-    isForPeople: io.isTerminal,
     width: io.width,
     styled: (look, text) => styled(io, look, text),
     wrap: (text, head, indent) => wrapParagraph(io, text, head, indent),

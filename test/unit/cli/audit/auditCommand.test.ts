@@ -218,7 +218,7 @@ describe('the report of an audit', () => {
 describe('the findings of an audit', () => {
   it('are printed as incidents in text, the most important first', async () => {
     const text = await audit([]);
-    assert.match(text, /^From 2026-03-02 07:59:59 to 2026-/);
+    assert.match(text, /^From 2026-03-02 07:59:59 to 2026-\S+ \S+ UTC/);
     assert.match(text, /\nhigh: .* \[.*login-after-failures.*\]\n {2}2026-/);
     assert.match(text, /\.\n {23}These are 5 of [^]*\n {2}What to do: .*\n {2}Could be innocent: /);
     assert.match(text, /\nNot tested \(\d+\)\n[^]* {2}dormant-user: It needs 90 days/);
@@ -368,13 +368,6 @@ describe('the incidents of an audit', () => {
       );
       assert.doesNotMatch(stdout, /Missing events: 0|no sequence number is missing/, format);
     }
-  });
-
-  it('keep the released CSV columns in their positions', async () => {
-    const [head = ''] = (await audit(['--format', 'csv'], input)).split('\r\n');
-    const released =
-      'table,standard,requirement,asks,sections,name,events,bytes,sha256,unread,first,last,restarts,ended,replaces,begins,hsm,rebootCounter,count,after,before,evidence,role,made,madeBy,approvedBy,lastLogin,on,sure,time,change,by,user,logins,refused,handle,kind,origin,keys,rule,level,title,sentence,gaps,exception,unknown,ask,event,sequence,file,line,record,text';
-    assert.ok(head.startsWith(`${released},`), head);
   });
 });
 

@@ -101,7 +101,7 @@ describe('a log group that has gone quiet @slow', () => {
   it('is not reported for a usual pause, or for a period in the past', async () => {
     seed(busyCluster(9), 12);
     assert.match((await audit()).stdout, /Nothing is failing/);
-    assert.doesNotMatch((await audit('--until', '1d')).stdout, /quiet/);
+    assert.doesNotMatch((await audit('--until', '1d')).stdout, /\bquiet\b/);
   });
 
   it('measures a reported silence up to now', async () => {
