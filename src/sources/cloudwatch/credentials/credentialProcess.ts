@@ -7,32 +7,15 @@ import { minuteMs } from '../../../log/time/units';
 import { configError } from './configFile';
 import type { MergedProfile } from './configuration';
 import { SignInNeeded } from './environmentFallback';
-import {
-  findShellSyntax,
-  hasOpenQuote,
-  joinPosixWords,
-  parsePosixCommand,
-  parseWindowsCommand,
-} from './shellWords';
+import { hasOpenQuote, splitPosixWords, splitWindowsWords } from './shellWords';
 
 /** Where a credential process may read a code: on our terminal, from our piped input, or nowhere. */
 export type ProcessInput = 'terminal' | 'pipe' | 'none';
 
-export interface ProcessHost {
-  readonly input: ProcessInput;
-  readonly warn: (message: string) => void;
-  /** For each line that has returned credentials, whether that took a second try in a shell. */
-  readonly shellUse: Map<string, boolean>;
-  /** By line, how its run in a shell failed. One command signs in several times, and each run may prompt the user. */
-  readonly shellFailures: Map<string, ProcessResult>;
-}
-
-/** How one run ended. */
-export interface ProcessResult {
-  readonly credentials?: AwsCredentialIdentity | undefined;
-  readonly lastError?: string | undefined;
-  /** `stopped` by a timeout or a signal. */
-  readonly ending: 'unstarted' | 'exited' | 'stopped';
+/** How a process that could be started ended. */
+interface ProcessResult {
+  readonly credentials: AwsCredentialIdentity | undefined;
+  readonly lastError: string | undefined;
 }
 
 /** Long enough to sign in with a browser. */
@@ -43,19 +26,18 @@ const maxOutput = 1 << 20;
  * Runs a profile's `credential_process` once, and again when its credentials expire. The SDK's
  * provider gives it an input that never ends, so one that asks for a code would hang.
  */
-export function fromProcess(profile: MergedProfile, host: ProcessHost) {
+export function fromProcess(profile: MergedProfile, input: ProcessInput) {
   let last: AwsCredentialIdentity | undefined;
   let running: Promise<AwsCredentialIdentity> | undefined;
   return async (): Promise<AwsCredentialIdentity> => {
     if (last && (last.expiration?.getTime() ?? Infinity) > Date.now() + 30_000) return last;
-    running ??= requestCredentials(profile, host).finally(() => (running = undefined));
+    running ??= requestCredentials(profile, input).finally(() => (running = undefined));
     return (last = await running);
   };
 }
 
-/** Runs the line as the AWS CLI does. If that fails and the line is written for a shell, tries one. */
-async function requestCredentials(profile: MergedProfile, host: ProcessHost) {
-  const { input, warn, shellUse, shellFailures } = host;
+/** Runs the line as the AWS CLI does, without a shell. Source: botocore, `compat_shell_split`. */
+async function requestCredentials(profile: MergedProfile, input: ProcessInput) {
   const line = profile.values.credential_process ?? '';
   const isWindows = process.platform === 'win32';
   if (!isWindows && hasOpenQuote(line))
@@ -63,34 +45,23 @@ async function requestCredentials(profile: MergedProfile, host: ProcessHost) {
       profile.location,
       l10n.t('credential_process has an unclosed quote. Close it.'),
     );
-  const { words, needsShell, shellLine } = isWindows
-    ? parseWindowsCommand(line)
-    : parsePosixCommand(line);
-  const remembered = shellUse.get(line);
-  const syntax =
-    isWindows || needsShell || remembered !== undefined ? undefined : findShellSyntax(line);
-  const asWritten = joinPosixWords(line);
-  let result = await run(remembered === true ? asWritten : needsShell ? shellLine : words, input);
-  // Only cmd.exe finds `tool.cmd` by the name `tool`.
-  if (isWindows && result.ending === 'unstarted') result = await run(shellLine, input);
-  const isRetried = syntax === 'likely' && !result.credentials && result.ending !== 'stopped';
-  if (isRetried) {
-    const sentence =
-      '{0}: The credential process of profile "{1}" failed without a shell, so it is tried in one. The AWS CLI uses no shell: write the line as sh -c "…".';
-    warn(l10n.t(sentence, profile.location, profile.name));
-    result = shellFailures.get(line) ?? (await run(asWritten, input));
-    if (!result.credentials) shellFailures.set(line, result);
-  }
-  if (!result.credentials) throw explainFailure(profile, words[0], result, syntax === 'possible');
-  shellUse.set(line, remembered ?? isRetried);
+  const words = isWindows ? splitWindowsWords(line) : splitPosixWords(line);
+  const [program = ''] = words;
+  // For the AWS CLI, Windows itself hands a batch file to cmd.exe. Node.js refuses to start one directly.
+  const isBatchFile = isWindows && /\.(?:bat|cmd)$/i.test(program);
+  const result = await run(isBatchFile ? line.replaceAll('\n', ' ') : words, input);
+  if (!result?.credentials) throw explainFailure(profile, program, result);
   return result.credentials;
 }
 
-/** @param command a line for a shell, or a program and its arguments */
+/**
+ * @param command a line for a shell, or a program and its arguments
+ * @returns undefined if the program cannot be started
+ */
 async function run(
   command: string | readonly string[],
   input: ProcessInput,
-): Promise<ProcessResult> {
+): Promise<ProcessResult | undefined> {
   const isTerminal = input === 'terminal';
   const [program = '', ...args] = [command].flat();
   const child = await startProcess(program, args, {
@@ -98,19 +69,15 @@ async function run(
     stdio: [input === 'none' ? 'ignore' : 'inherit', 'pipe', isTerminal ? 'inherit' : 'pipe'],
     ...(!isTerminal && { signal: AbortSignal.timeout(timeoutMs) }),
   });
-  if (child === undefined) return { ending: 'unstarted' };
+  if (child === undefined) return undefined;
   let [output, errors] = ['', ''];
   child.stdout?.on('data', (part) => (output = `${output}${part}`.slice(-maxOutput)));
   child.stderr?.on('data', (part) => (errors = `${errors}${part}`.slice(-maxOutput)));
   // After a timeout, its own children may hold the pipes open.
   await once(child, 'close').catch(() => child.stdio.map((pipe) => pipe?.destroy()));
-  const { exitCode } = child;
-  // A program that handles a signal exits with 128 plus its number.
-  const isStopped = exitCode === null || (exitCode > 128 && exitCode < 160);
   return {
-    credentials: exitCode === 0 ? parseCredentials(output) : undefined,
+    credentials: child.exitCode === 0 ? parseCredentials(output) : undefined,
     lastError: errors.trim().split('\n').at(-1),
-    ending: isStopped ? 'stopped' : 'exited',
   };
 }
 
@@ -127,17 +94,15 @@ async function startProcess(program: string, args: readonly string[], options: S
 
 function explainFailure(
   { name, location }: MergedProfile,
-  program: string | undefined,
-  { ending, lastError }: ProcessResult,
-  mayNeedShell: boolean,
+  program: string,
+  result: ProcessResult | undefined,
 ): Error {
-  const hint = mayNeedShell
-    ? ` ${l10n.t('It runs without a shell: if it needs one, write the line as sh -c "…".')}`
-    : '';
-  if (ending === 'unstarted') {
+  const shellForm = process.platform === 'win32' ? 'cmd /c "…"' : 'sh -c "…"';
+  const hint = ` ${l10n.t('It runs without a shell: if it needs one, write the line as {0}.', shellForm)}`;
+  if (result === undefined) {
     const sentence =
       'The credential process of profile "{0}" could not be started. Check that "{1}" is installed and executable.';
-    return configError(location, l10n.t(sentence, name, program ?? '') + hint);
+    return configError(location, l10n.t(sentence, name, program) + hint);
   }
   const advice =
     l10n.t(
@@ -145,6 +110,7 @@ function explainFailure(
       name,
       location,
     ) + hint;
+  const { lastError } = result;
   const message = lastError ? l10n.t('{0} The process said: {1}', advice, lastError) : advice;
   const summary = { cause: l10n.t('Credential process failed') };
   return new SignInNeeded(printable(message, 1000), 'retry', { nature: 'signIn', summary });

@@ -4,7 +4,7 @@ import { printable } from '../../../log/text/printable';
 import type { AwsConnection } from '../../model/connection';
 import { HumanError } from '../../humanError';
 import type { RequestLog } from '../calls/requestLog';
-import type { ProcessInput, ProcessResult } from './credentialProcess';
+import type { ProcessInput } from './credentialProcess';
 import {
   EnvironmentFallback,
   hasExportedSession,
@@ -44,8 +44,6 @@ export class MfaSessions {
   /** The profiles whose prompt was dismissed. The SDK would ask again every few minutes. */
   private readonly dismissed = new Set<string>();
   private readonly warned = new Set<string>();
-  private readonly shellUse = new Map<string, boolean>();
-  private readonly shellFailures = new Map<string, ProcessResult>();
   private readonly ssoFailures = new Map<string, NotedFailure>();
   private readonly fallback: EnvironmentFallback;
 
@@ -70,8 +68,6 @@ export class MfaSessions {
       input: this.input,
       mfaCodeProvider: this.ask && ((device) => this.promptForCode(inUse.name, device)),
       warn: this.warn,
-      shellUse: this.shellUse,
-      shellFailures: this.shellFailures,
       ssoFailures: this.ssoFailures,
       requestLog,
     });
@@ -84,10 +80,9 @@ export class MfaSessions {
     return this.fallback.wrap(provider, exportedKeys, inUse.name, connection.region);
   }
 
-  /** Call it when the user acts. Until then, a dismissed prompt does not return, and a failed shell is not tried again. */
+  /** Call it when the user acts. Until then, a dismissed prompt does not return. */
   allowPrompts(): void {
     this.dismissed.clear();
-    this.shellFailures.clear();
   }
 
   /** Returns the profile's current session if it has one, and otherwise `provider`. */

@@ -30,7 +30,7 @@ import {
 import { configError } from './configFile';
 import { type AwsConfiguration, type MergedProfile, readAwsConfiguration } from './configuration';
 import { fromContainer } from './containerCredentials';
-import { fromProcess, type ProcessHost } from './credentialProcess';
+import { fromProcess, type ProcessInput } from './credentialProcess';
 import { needsSignIn } from './environmentFallback';
 import { type NotedFailure, withSignInFailures } from './signInFailures';
 
@@ -42,7 +42,9 @@ export interface SignInTransport {
 }
 
 /** How a sign-in reaches the user, and what earlier ones have shown. */
-interface Interaction extends ProcessHost {
+interface Interaction {
+  readonly input: ProcessInput;
+  readonly warn: (message: string) => void;
   readonly mfaCodeProvider: ((device: string) => Promise<string>) | undefined;
   /** By the name of the SSO session. */
   readonly ssoFailures: Map<string, NotedFailure>;
@@ -181,7 +183,7 @@ function withOwnCredentials(
   // Keys beside a role are those of the user who assumes it.
   const hasKeys = values.aws_access_key_id !== undefined && tried !== 'keys' && !values.role_arn;
   if (!hasProcess && !hasKeys) return preferred;
-  const fallback = hasProcess ? fromProcess(profile, interaction) : fromKeys(profile);
+  const fallback = hasProcess ? fromProcess(profile, interaction.input) : fromKeys(profile);
   const sentence = hasProcess
     ? 'Using the credential process of profile "{0}", because its other sign-in method failed. Sign in again, or remove the settings that you no longer use.'
     : 'Using the access key of profile "{0}", because its other sign-in method failed. Sign in again, or remove the settings that you no longer use.';
@@ -219,7 +221,7 @@ function sourceCredentials(profile: MergedProfile, context: SignInContext): Prov
     case 'keys':
       return fromKeys(profile);
     case 'process':
-      return fromProcess(profile, context);
+      return fromProcess(profile, context.input);
     case 'webIdentity':
       return sdk.fromTokenFile({
         webIdentityTokenFile: values.web_identity_token_file ?? '',

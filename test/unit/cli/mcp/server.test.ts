@@ -505,10 +505,10 @@ describe('the MCP server', () => {
       }
     });
 
-    it('runs a credential process that failed in a shell again at the next call @slow', async function () {
+    it('runs a credential process that failed again at the next call @slow', async function () {
       skipOnWindows(this, 'shell');
       const keys = path.join(folderWith({}), 'keys');
-      await awsFiles.writeConfig(`[profile b]\ncredential_process = exec cat ${keys}\n`);
+      await awsFiles.writeConfig(`[profile b]\ncredential_process = cat ${keys}\n`);
       const assistant = await start([...operands, '--profile', 'b']);
       await assert.rejects(assistant.page('count'), /The process said: cat:/);
       writeFileSync(keys, '{"Version":1,"AccessKeyId":"a","SecretAccessKey":"b"}');

@@ -11,8 +11,6 @@ import { type AwsFiles, makeAwsFiles } from '../awsFiles';
 const tool = `#!/bin/sh
 folder=$(dirname "$0")
 echo "$*" >> "$folder/runs"
-[ "$1" = killed ] && kill -TERM $$
-[ "$1" = interrupted ] && exit 130
 [ "$*" = "$(cat "$folder/wanted")" ] || { echo "no such role: $*" >&2; exit 1; }
 echo '{"Version":1,"AccessKeyId":"PROD","SecretAccessKey":"not-shown"}'
 `;
@@ -21,7 +19,6 @@ describe('a credential process that is written for a shell', () => {
   let files: AwsFiles;
   let folder: TemporaryFolder;
   let mfa: MfaSessions;
-  let warnings: string[];
   let renewals = 0;
   const inFolder = (name: string): string => path.join(folder.path, name);
   const runs = async () => (await readFile(inFolder('runs'), 'utf8')).split('\n').slice(0, -1);
@@ -34,8 +31,7 @@ describe('a credential process that is written for a shell', () => {
     files.setEnvironment({ PATH: `${folder.path}:${process.env.PATH}` });
     await writeFile(inFolder('tool'), tool, { mode: 0o700 });
     await writeFile(inFolder('wanted'), 'prod');
-    warnings = [];
-    mfa = new MfaSessions(undefined, { warn: (message) => warnings.push(message) });
+    mfa = new MfaSessions();
   });
   afterEach(() => Promise.all([files.remove(), folder.remove()]));
 
@@ -50,77 +46,24 @@ describe('a credential process that is written for a shell', () => {
     return (await credentials()).accessKeyId;
   }
 
-  for (const line of [
-    'tool $(echo prod)',
-    'tool "$(echo prod)"',
-    'tool `echo prod`',
-    'tool ${UNSET_ROLE:-prod}',
-    'tool prod|cat',
-    'true; tool prod',
-    'exec tool prod',
-  ]) {
-    it(`is tried in a shell with a warning if it is ${line}`, async () => {
-      assert.equal(await signIn(line), 'PROD');
-      assert.equal(warnings.length, 1);
-      assert.match(warnings.join(), /line \d+: .* failed without a shell.*sh -c/);
-    });
-  }
-
-  it('goes straight to the shell once that has worked', async () => {
-    await signIn('tool $(echo prod)');
-    await signIn('tool $(echo prod)');
-    assert.deepEqual(await runs(), ['$(echo prod)', 'prod', 'prod']);
-  });
-
-  it('is never tried in a shell once it has worked without one', async () => {
-    await writeFile(inFolder('wanted'), 'a|b');
-    await signIn('tool a|b');
-    await writeFile(inFolder('wanted'), 'other');
-    await assert.rejects(signIn('tool a|b'), /no such role: a\|b$/);
-    assert.deepEqual([await runs(), warnings], [['a|b', 'a|b'], []]);
-  });
-
-  it('repeats the error of the shell, and runs it again only when the user acts', async () => {
-    for (const _signIn of [1, 2])
-      await assert.rejects(signIn('exec tool test'), /no such role: test$/);
-    assert.deepEqual(await runs(), ['test']);
-    await writeFile(inFolder('wanted'), 'test');
-    mfa.allowPrompts();
-    assert.equal(await signIn('exec tool test'), 'PROD');
-  });
-
-  it('reports the failure in the shell if both tries fail', async () => {
-    await assert.rejects(signIn('tool $(echo test)'), /no such role: test$/);
-    assert.equal((await runs()).length, 2);
-  });
-
-  for (const [when, line] of [
-    ['has run in a shell', 'tool $(echo test) | cat'],
-    ['starts its own shell', 'sh -c "tool $(echo test)"'],
-    ['was ended by a signal', 'tool killed $(echo prod)'],
-    ['has handled a signal', 'tool interrupted $(echo prod)'],
-    ['quotes its shell syntax', `tool '$(echo prod)' "a;b" \\|`],
+  for (const [line, given] of [
+    ['tool $(echo prod)', '$(echo prod)'],
+    ['tool prod | cat', 'prod | cat'],
+    ['tool ~ $PATH 2>/dev/null', '~ $PATH 2>/dev/null'],
   ] as const) {
-    it(`runs only once if it ${when}`, async () => {
-      await assert.rejects(
-        signIn(line),
-        ({ message }: Error) =>
-          message.includes('returned no credentials') && !message.includes('sh -c'),
-      );
-      assert.deepEqual([(await runs()).length, warnings], [1, []]);
+    it(`runs once and without a shell, and advises sh -c, if it is ${line}`, async () => {
+      await assert.rejects(signIn(line), /write the line as sh -c "…"\. The process said: no such/);
+      assert.deepEqual(await runs(), [given]);
     });
   }
 
-  for (const line of [
-    'tool test&&tool prod',
-    'tool pro*',
-    'tool $UNSET_ROLE',
-    '(tool prod)',
-    'source tool',
-  ]) {
-    it(`fails with advice to use sh -c if it is ${line}`, async () => {
-      await assert.rejects(signIn(line), /write the line as sh -c/);
-      assert.deepEqual(warnings, []);
+  for (const line of ['exec tool prod', '~/tool prod', 'ROLE=prod tool prod']) {
+    it(`cannot be started, and advises sh -c, if it is ${line}`, async () => {
+      await assert.rejects(signIn(line), /could not be started.*write the line as sh -c/);
     });
   }
+
+  it('signs in when it is written as the error advises', async () => {
+    assert.equal(await signIn('sh -c "tool $(echo prod) | cat"'), 'PROD');
+  });
 });

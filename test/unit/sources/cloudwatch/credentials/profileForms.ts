@@ -158,7 +158,6 @@ export const forgivenForms: readonly ProfileForm[] = [
     expected: 'OWN',
     warning: /line 1: .* must assume the role itself/,
   },
-  { with: 'an operator in its process', config: helper('OWN && exit'), expected: 'OWN' },
   {
     with: 'an unclosed header below it',
     credentials: `[p]\n${ownKeys}[q\n${otherKeys}`,
@@ -301,7 +300,7 @@ export const refusedForms: readonly ProfileForm[] = [
   {
     with: 'a process that gets no code',
     config: helper('ask'),
-    expected: /profile "p" returned no credentials.*config, line 1\. The process said: Code:$/,
+    expected: /profile "p" returned no credentials.*config, line 1\..* The process said: Code:$/,
   },
   {
     with: 'a source profile whose process fails',
