@@ -5,7 +5,7 @@ import { quoted } from '../log/text/printable';
 import { formatInteger } from '../log/text/quantities';
 import { daySeconds, hourSeconds, usecsToSeconds } from '../log/time/units';
 import { isHsmName } from '../log/syntax/hsmId';
-import type { Hsm } from './record/tables/hsms';
+import type { BlindStretches } from './record/blindStretches';
 
 /** Quotes a name from a log if it could be mistaken for part of the sentence. */
 export function formatName(name: string): string {
@@ -21,8 +21,10 @@ export function formatHsmNames(names: readonly string[]): string {
   return formatSome(names, formatHsm);
 }
 
-export function formatUnnumbered(hsms: readonly Hsm[]): string {
-  const names = hsms.flatMap(({ name, numbers }) => (numbers === 'none' ? name : []));
+/** Names the HSMs whose events lack sequence numbers; undefined if there are none. */
+export function formatUnnumbered(blind: BlindStretches): string | undefined {
+  const names = [...new Set(blind.causedBy('no-sequence').flatMap(({ hsm }) => hsm ?? []))];
+  if (names.length === 0) return undefined;
   const sentence = 'Missing events cannot be counted for {0}: no event has a sequence number.';
   return l10n.t(sentence, formatHsmNames(names));
 }

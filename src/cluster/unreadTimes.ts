@@ -36,15 +36,18 @@ export class UnreadTimes {
     return this.ranges.findLast(({ from }) => from <= timeUsecs)?.to ?? -Infinity;
   }
 
+  /** The parts of a range that were read, oldest first. */
+  readParts(fromUsecs: number, toUsecs: number): readonly UsecsRange[] {
+    const starts = [fromUsecs, ...this.ranges.map(({ to }) => Math.max(to, fromUsecs))];
+    return starts
+      .map((from, at) => ({ from, to: Math.min(this.ranges[at]?.from ?? Infinity, toUsecs) }))
+      .filter(({ from, to }) => from < to);
+  }
+
   /** The longest part of a range that was read without a break, in µs. */
   longestReadPart(fromUsecs: number, toUsecs: number): number {
-    let longest = 0;
-    let since = fromUsecs;
-    for (const { from, to } of this.ranges) {
-      longest = Math.max(longest, Math.min(from, toUsecs) - since);
-      since = Math.max(since, to);
-    }
-    return Math.max(longest, toUsecs - since);
+    const parts = this.readParts(fromUsecs, toUsecs);
+    return parts.reduce((longest, { from, to }) => Math.max(longest, to - from), 0);
   }
 
   /** The longest pause between ascending times that was read in full, in µs. */

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatUnnumbered } from '../../cluster/phrases';
 import { restrictToCluster } from '../../cluster/record/names/keyStore';
+import type { BlindStretch } from '../../cluster/record/blindStretches';
 import { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { ClusterRecords } from '../../cluster/record/clusterRecords';
 import type { RecordLog } from '../../cluster/record/recordLog';
@@ -24,7 +25,7 @@ import type { LogTimes } from '../../log/time/timeInput';
 import { findCopiedLogs, isUnnamed, type Overlap, findOverlap, withHsmNames } from './sameHsms';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 import { needsLabels, type Search } from '../../log/search/search';
-import { msToUsecs } from '../../log/time/units';
+import { msToUsecs, type UsecsRange } from '../../log/time/units';
 import { countHsms, explainHsmLimit, type HsmCounts } from './hsmLimits';
 import { withLabels } from './labelSearch';
 
@@ -57,6 +58,19 @@ export class LogSet {
   /** Whether the logs are known to hold only some of their time. */
   get isPart(): boolean {
     return this.logs.some(({ isPart, missing }) => isPart === true || missing !== undefined);
+  }
+
+  /**
+   * The blind stretches of what was not read. The `blind` of the record has the others.
+   * @param unread the times that were not read, if the caller knows more of them than the logs do
+   */
+  listUnread(
+    unread: readonly UsecsRange[] = this.logs.flatMap((log) => log.unread ?? []),
+  ): readonly BlindStretch[] {
+    const stretches = unread.map(({ from, to }): BlindStretch => ({ from, to, cause: 'unread' }));
+    if (this.logs.some((log) => listUnreadReasons(log).length > 0))
+      stretches.push({ from: -Infinity, to: Infinity, cause: 'unread-file' });
+    return stretches;
   }
 
   /** When the logs were fetched from AWS, Unix µs; undefined if any of them is a file. */
@@ -220,8 +234,9 @@ export class LogSet {
       if (hasNextPage && !this.listings.some(({ calls }) => calls && own && calls.from < own.from))
         notes.push({ code: 'next-page', file, sentence: tokenMessage() });
     notes.push(...(yield* this.listingNotes()));
-    if (record.lacksNumbers)
-      notes.push({ code: 'unnumbered', file: undefined, sentence: formatUnnumbered(record.hsms) });
+    const unnumbered = formatUnnumbered(record.blind);
+    if (unnumbered !== undefined)
+      notes.push({ code: 'unnumbered', file: undefined, sentence: unnumbered });
     if (!record.isMixed) return notes;
     const sentence = l10n.t(
       'a log is incomplete or mixes events of several HSMs without naming them, so missing events cannot be counted and most commands cannot be attributed to a user. Keep the log of each HSM in a separate file.',

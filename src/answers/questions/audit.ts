@@ -15,6 +15,7 @@ import type { Search } from '../../log/search/search';
 import { atOnce, type StepRunner, type Steps } from '../../log/collections/slices';
 import { RowKind } from '../../log/table/eventTable';
 import { createRawPart } from '../../log/table/logPart';
+import type { UsecsRange } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { EventBatch } from '../input/eventBatch';
 import { findStrayFaults } from '../input/eventTraces';
@@ -29,7 +30,9 @@ import { withLookedUpCalls } from './lookedUpCalls';
 import { findMaskingFaults } from './maskedValues';
 import { observeWithoutAws } from './unaskedRules';
 
-export interface AuditOptions extends VerdictScope {
+export interface AuditOptions extends Omit<VerdictScope, 'blind'> {
+  /** The times that were not read, or only searched. By default, those that the logs name. */
+  readonly unread?: readonly UsecsRange[] | undefined;
   /** Keeps only the findings that involve a matching event. The rules still see all events. */
   readonly where?: Search | undefined;
   /** The comparison of these logs with a checkpoint. */
@@ -63,6 +66,7 @@ export function* auditLogs(
     checkpoint,
     safety,
     listFailure,
+    unread,
     observed = [],
     ...period
   } = options;
@@ -78,7 +82,7 @@ export function* auditLogs(
   const scope = {
     readAtUsecs: set.readAtUsecs,
     ...period,
-    unread: period.unread ?? set.logs.flatMap(({ unread = [] }) => unread),
+    blind: set.listUnread(unread),
     isPart: isPartial,
     streams: streams && { ...streams, listFailure },
     faults: [...(yield* collectInputFaults(set)), ...copied],

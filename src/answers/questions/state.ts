@@ -37,6 +37,7 @@ export function* buildStateAnswer(
   const record = yield* set.record();
   const time = atUsecs ?? record.lastUsecs;
   const facts = yield* RecordFacts.read(record, -Infinity, time + 1, set.isPart);
+  facts.blind = record.blind.with(set.listUnread());
   const state = yield* buildInventory(facts, buildNamedState(record, time));
   const version = state.listings.length === 0 ? 1 : 2;
   const all = buildInventoryTables(state);

@@ -80,7 +80,9 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
     !client.isEmpty && l10n.t('Lines of client logs are only in the answer of overview.'),
   ];
   const isCounted =
-    record?.isMixed === false && !record.lacksNumbers && Number.isFinite(times.lastUsecs);
+    record?.isMixed === false &&
+    record.blind.whyUnproven() !== 'no-sequence' &&
+    Number.isFinite(times.lastUsecs);
   const iso = (usecs: number): string | null =>
     (Number.isFinite(usecs) ? isoMicroseconds(usecs) : undefined) ?? null;
   const limit =

@@ -28,7 +28,6 @@ import { foldRepeats } from './reduce/repeats';
 import { dropWaiting } from './reduce/waiting';
 import { isOfCluster, resolveThresholds, type Rule, type RuleSet } from './rules/rule';
 import { flatMapInSteps } from '../series';
-import { UnreadTimes } from '../unreadTimes';
 import { rankFindings, type Verdict, type VerdictScope, type VerdictEnd } from './verdict';
 import { DescribedFinding } from './wording/describedFinding';
 import { noteFormerIncidents } from './wording/formerIncidents';
@@ -52,7 +51,7 @@ export function* buildVerdict(
       : undefined;
   const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
   facts.unreadFromUsecs = unreadFromUsecs;
-  facts.unread = new UnreadTimes(scope.unread);
+  facts.blind = record.blind.with(scope.blind ?? []);
   facts.hsmList = scope.hsmList;
   facts.faults = [...(scope.faults ?? []), ...(yield* findEventFaults(record))];
   const observed = [...(scope.observed ?? []), ...observeListings(facts)];

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
+import type { BlindStretch } from '../record/blindStretches';
 import type { EventRef } from '../record/recordLog';
 import type { AuditContext } from './activity/auditContext';
 import type { Fault, FaultKind } from './activity/faults';
@@ -28,8 +29,8 @@ export interface VerdictScope {
   readonly to?: number | undefined;
   /** True if only some of the cluster's logs, or only some of their time, were loaded. */
   readonly isPart?: boolean | undefined;
-  /** The times that were not read, or only searched. No sentence gives a total or an absence for them. */
-  readonly unread?: readonly UsecsRange[] | undefined;
+  /** What was not read, or only searched. The record knows its other blind stretches. */
+  readonly blind?: readonly BlindStretch[] | undefined;
   /** The faults that were found while reading the input. */
   readonly faults?: readonly Fault[] | undefined;
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */

@@ -2,6 +2,7 @@ import { findClusterId } from '../../log/syntax/streamNames';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import { FormerNames } from '../../log/search/formerNames';
 import type { NamedListing } from '../../log/listings/listing';
+import { BlindStretches, findUnnumberedStretches } from './blindStretches';
 import { ClusterNames } from './names/clusterNames';
 import {
   findSender,
@@ -57,6 +58,7 @@ export class ClusterRecord {
   /** The time of the last event, Unix µs; -Infinity if no event has a time. */
   readonly lastUsecs: number = -Infinity;
   private cachedNames: ClusterNames | undefined;
+  private cachedBlind: BlindStretches | undefined;
 
   /**
    * Replays all events synchronously.
@@ -142,9 +144,16 @@ export class ClusterRecord {
     return this.replay.isMixed;
   }
 
-  /** Whether some HSM has no event with a sequence number, so that its missing events cannot be counted. */
+  /** Where the events themselves are blind. `RecordFacts.blind` adds what was not read. */
+  get blind(): BlindStretches {
+    return (this.cachedBlind ??= new BlindStretches(
+      this,
+      this.hsms.flatMap(findUnnumberedStretches),
+    ));
+  }
+
   get lacksNumbers(): boolean {
-    return this.hsms.some(({ numbers }) => numbers === 'none');
+    return this.blind.whyUnproven() === 'no-sequence';
   }
 
   /** Whether an HSM is only guessed from the events of one file. It may be of another cluster. */

@@ -43,7 +43,8 @@ export function assessCompleteness(
   });
   const isComplete = complete && gaps.length === 0;
   return {
-    complete: isComplete === true && record?.lacksNumbers === true ? undefined : isComplete,
+    complete:
+      isComplete === true && record?.blind.whyUnproven() !== undefined ? undefined : isComplete,
     ...(gaps.length > 0 && { gaps: gaps.map(gapFacts) }),
   };
 }

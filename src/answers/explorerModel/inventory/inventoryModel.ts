@@ -198,7 +198,7 @@ export class InventoryModel {
     const activity = yield* this.activity.get(basis, function* () {
       const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1, isPart);
       facts.faults = faults;
-      facts.unread = new UnreadTimes(unread);
+      facts.blind = facts.record.blind.with(set.listUnread(unread));
       return {
         facts,
         history: yield* readActivityHistory(facts),

@@ -195,7 +195,7 @@ function missingNote(
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
       return warningNote(l10n.t('Not everything could be read'));
-    if (record?.lacksNumbers === true)
+    if (record?.blind.whyUnproven() === 'no-sequence')
       return warningNote(l10n.t('Missing events cannot be counted without sequence numbers'));
     const isGuessed = !searched || [...searched.names].some((hsm) => record?.isGuessed(hsm));
     if (isGuessed && record?.mayBeExcerpt === true) return excerptNote();

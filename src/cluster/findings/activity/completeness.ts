@@ -56,10 +56,11 @@ export class Completeness {
 
 /** The start of the stretch of log without missing events that ends at a time; Infinity if there is none. */
 export function findGaplessSince(facts: RecordFacts, time: number): number {
-  const { isMixed, isFromStart, lacksNumbers } = facts.record;
-  if (facts.isPart || isMixed || lacksNumbers || facts.lacksOtherHsms(time)) return Infinity;
-  return (
-    facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.firstUsecs)
+  const { isMixed, isFromStart } = facts.record;
+  if (facts.isPart || isMixed || facts.lacksOtherHsms(time)) return Infinity;
+  return Math.max(
+    facts.provenSinceUsecs(time),
+    facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.firstUsecs),
   );
 }
 

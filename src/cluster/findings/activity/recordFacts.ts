@@ -3,6 +3,7 @@ import { lastNotAbove, partitionPoint } from '../../../log/collections/binarySea
 import type { Steps } from '../../../log/collections/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { dayUsecs } from '../../../log/time/units';
+import type { BlindStretches } from '../../record/blindStretches';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { readCommandKeys, readOtherKey } from '../../record/commands';
 import { findUserLoss } from '../../record/lostUsers';
@@ -18,7 +19,7 @@ import type { Login } from '../../record/tables/loginColumns';
 import type { Change } from '../../record/tables/presence';
 import type { UserEntry } from '../../record/tables/users';
 import { distinct, eachInSteps, isWidespread } from '../../series';
-import { UnreadTimes } from '../../unreadTimes';
+import type { UnreadTimes } from '../../unreadTimes';
 import { AuditedEvents } from './auditedEvents';
 import type { Delivery } from './delivery';
 import type { Fault } from './faults';
@@ -74,8 +75,8 @@ export class RecordFacts {
   faults: readonly Fault[] = [];
   /** See `VerdictScope.unreadFromUsecs`. */
   unreadFromUsecs = Infinity;
-  /** See `VerdictScope.unread`. */
-  unread = new UnreadTimes();
+  /** Where the log is blind. Ask it before claiming that something did not happen. */
+  blind: BlindStretches;
   /** See `VerdictScope.hsmList`. */
   hsmList: HsmList | undefined;
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
@@ -98,6 +99,7 @@ export class RecordFacts {
   ) {
     this.caughtUpUsecs = Math.min(...delivery.values());
     this.firstUsecs = record.firstUsecs;
+    this.blind = record.blind;
     const lost = record.gaps.filter(
       (gap) => gap.isBeginning && gap.to < this.firstUsecs + 3 * dayUsecs,
     );
@@ -174,6 +176,11 @@ export class RecordFacts {
   *shared<Input, Value>(compute: (input: Input) => Steps<Value>, input: Input): Steps<Value> {
     if (!this.results.has(compute)) this.results.set(compute, yield* compute(input));
     return this.results.get(compute) as Value;
+  }
+
+  /** The times for which no sentence gives a total, a rate, a beginning or an end. */
+  get unread(): UnreadTimes {
+    return this.blind.holes;
   }
 
   /** Whether it is certain which HSM wrote each event, so that one HSM can be compared with another. */
@@ -326,6 +333,15 @@ export class RecordFacts {
     return getOrAdd(this.cachedCompleteSince, until, () => this.findCompleteSince(until));
   }
 
+  /**
+   * Since when no HSM of the record has a blind stretch, as of a time. Nothing is concluded about the time after
+   * `unreadFromUsecs` anyway, so that does not count.
+   */
+  provenSinceUsecs(timeUsecs = this.endUsecs): number {
+    const until = Math.min(timeUsecs, this.unreadFromUsecs - 1);
+    return this.blind.provenSinceUsecs(until, this.record.hsms);
+  }
+
   /** The time up to which silences are measured in the events, Unix µs. */
   get readUntilUsecs(): number {
     return Math.min(this.endUsecs, this.unreadFromUsecs);
@@ -349,8 +365,8 @@ export class RecordFacts {
   /** Whether the log shows every user: it is complete from the cluster's initialisation on. */
   get showsAllUsers(): boolean {
     const hasBeginning = this.record.users.some(({ isFirst }) => isFirst);
-    const isComplete = !this.record.lacksNumbers && this.completeSinceUsecs === -Infinity;
-    return !this.isPart && hasBeginning && isComplete;
+    const isComplete = this.completeSinceUsecs === -Infinity;
+    return !this.isPart && hasBeginning && isComplete && this.provenSinceUsecs() === -Infinity;
   }
 
   /** The users that have had a name, oldest first. */

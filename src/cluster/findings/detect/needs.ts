@@ -9,8 +9,8 @@ const needChecks = {
   'whole log': ({ isPart }) =>
     isPart && l10n.t('It needs the whole log, and only a part is loaded.'),
   'separate HSMs': ({ record }) => record.isMixed && mixedReason(),
-  'sequence numbers': ({ record }) =>
-    record.lacksNumbers &&
+  'sequence numbers': ({ record, blind }) =>
+    blind.whyUnproven() === 'no-sequence' &&
     record.hsms.every(({ numbers }) => numbers !== 'some') &&
     l10n.t('The events have no sequence numbers.'),
   'named HSMs': ({ canCompareHsms }) => !canCompareHsms && mixedReason(),
@@ -73,7 +73,8 @@ export function lengthReason(
 ): string | undefined {
   if (length >= needed) return undefined;
   const [least, most] = [formatLength(needed), formatLength(length)];
-  if (facts.record.lacksNumbers) return l10n.t('It needs {0} of log without a gap.', least);
+  if (facts.blind.whyUnproven() === 'no-sequence')
+    return l10n.t('It needs {0} of log without a gap.', least);
   return least === most
     ? l10n.t(
         'It needs {0} of log without a gap, and the log is {1} short.',

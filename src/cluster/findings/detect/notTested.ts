@@ -119,7 +119,8 @@ export function listVerdictNotes(context: AuditContext): {
     warn(
       'The log may be incomplete: it is that of one HSM, but keys were copied to or from others. Include their logs too.',
     );
-  if (facts.record.lacksNumbers) warn('{0}', formatUnnumbered(facts.record.hsms));
+  const unnumbered = formatUnnumbered(facts.blind);
+  if (unnumbered !== undefined) warn('{0}', unnumbered);
   if (facts.looksFiltered())
     warn(
       'The log looks filtered, so findings may be missing or wrong. Audit an unfiltered export.',

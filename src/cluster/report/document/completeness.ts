@@ -115,7 +115,8 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
       first <= last ? calendar.days(first, last) : '–',
       formatInteger(group.reduce((sum, name) => sum + (eventCounts.get(name) ?? 0), 0)),
       // Take the larger count: events removed since the checkpoint may also leave a gap, and must not count twice.
-      facts.record.isMixed || own.some(({ numbers }) => numbers === 'none')
+      facts.record.isMixed ||
+      facts.blind.whyUnproven(facts.fromUsecs, endUsecs, own) === 'no-sequence'
         ? l10n.t('unknown')
         : formatInteger(Math.max(Number(countMissingEvents(gaps)), gone)),
     ];
@@ -184,7 +185,8 @@ function buildSegments(
           to,
         };
       });
-  const canShowGaps = own.every(({ numbers }) => numbers !== 'none');
+  const canShowGaps =
+    facts.blind.whyUnproven(facts.fromUsecs, facts.endUsecs, own) !== 'no-sequence';
   const all: BarSegment[] = [
     ...own.map(({ firstUsecs, lastUsecs }): BarSegment => ({
       kind: 'events',

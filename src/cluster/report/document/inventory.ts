@@ -236,10 +236,11 @@ function buildKeyTable(input: DocumentFacts, keys: readonly KeyRow[]): readonly 
   };
   const creator = (row: KeyRow): Inline | undefined =>
     row.owner === null || row.madeBy === row.owner ? undefined : cell('madeBy', row);
-  // What was not read may include an export.
-  const hasUnread = input.files.some(({ unread }) => unread.length > 0);
+  const { blind, endUsecs } = input.facts;
   const doubts = { isFullyLogged: false, isNeverExported: false };
-  const rows = hasUnread ? keys.map((key) => ({ ...key, ...doubts })) : keys;
+  const rows = keys.map((key) =>
+    blind.whyUnproven(key.made ?? -Infinity, endUsecs) ? { ...key, ...doubts } : key,
+  );
   return buildFilledTable(rows, [
     [column(l10n.t('Key')), (row) => keyName(row, cell('label', row))],
     field('type'),

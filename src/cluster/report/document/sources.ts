@@ -183,8 +183,7 @@ function buildGapBlocks({ facts, calendar, evidence }: DocumentFacts): readonly 
   const mixed = l10n.t(
     'A file holds events of several HSMs and does not say which wrote which. Missing events cannot be counted, and most senders are unknown.',
   );
-  const { isMixed, lacksNumbers, hsms } = facts.record;
-  const doubt = joinSentences(isMixed && mixed, lacksNumbers && formatUnnumbered(hsms));
+  const doubt = joinSentences(facts.record.isMixed && mixed, formatUnnumbered(facts.blind));
   return [
     heading(l10n.t('Gaps in the sequence numbers')),
     ...(doubt === '' ? [] : [{ kind: 'paragraph', text: doubt } as const]),

@@ -211,7 +211,7 @@ class UserRow implements FactRow<Columns> {
 
   private formatSilence(): string {
     const { facts, user, lastSeen, silence } = this;
-    const isWhole = !facts.record.lacksNumbers && facts.completeSinceUsecs <= lastSeen.time;
+    const isWhole = Math.max(facts.provenSinceUsecs(), facts.completeSinceUsecs) <= lastSeen.time;
     if (isWhole && lastSeen.isLogin)
       return l10n.t('has not logged in for {0}', formatLength(silence));
     return isWhole && user.created !== undefined

@@ -168,7 +168,7 @@ export function* countGaplessDays({ facts, thresholds }: AuditContext): Steps<As
     (gap) => !gap.isBeginning && gap.to < toUsecs && gap.last - gap.first < thresholds.smallGap,
   );
   const occasions = new AssumptionTally(gaps.length < thresholds.frequentGaps ? 0 : 1);
-  if (isPart || !facts.canCompareHsms || record.lacksNumbers) return occasions;
+  if (isPart || !facts.canCompareHsms || facts.provenSinceUsecs() > endUsecs) return occasions;
   const byHsm = groupBy(gaps, ({ hsm }) => hsm);
   for (const { name, firstUsecs, lastUsecs } of record.hsms) {
     const missed = new Set(byHsm.get(name)?.map((gap) => dayOf(gap.to)));

@@ -49,7 +49,9 @@ export function findUnloggedKeys(
 ): readonly KeyComparison[] {
   const { record } = facts;
   const isWhole =
-    record.isFromStart && !record.lacksNumbers && findInitialisationUsecs(facts) > -Infinity;
+    record.isFromStart &&
+    facts.provenSinceUsecs() === -Infinity &&
+    findInitialisationUsecs(facts) > -Infinity;
   const reason = isWhole
     ? (explainBlindSpot(facts, -Infinity, listing) ?? explainEarlyEnd(facts, listing))
     : firstDayReason();

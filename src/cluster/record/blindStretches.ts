@@ -1,0 +1,119 @@
+/**
+ * The one list of where a log is blind. Whoever claims an absence, a total or a rate asks it, for the HSMs and the
+ * time of the claim. Gaps are not on it: they are missing events, and it only says where nobody could look.
+ */
+import type { UsecsRange } from '../../log/time/units';
+import { UnreadTimes } from '../unreadTimes';
+import { copyDelayUsecs } from './tables/copies';
+import type { Hsm, HsmGap } from './tables/hsms';
+
+/**
+ * The causes, in the order in which they are named if several apply.
+ * - `no-sequence`: the events have no sequence numbers, so nothing would show that some are missing
+ * - `unread-file`: a file could not be read in full, and may be the log of another HSM
+ * - `unread`: the time was not read, or only searched
+ */
+const causes = ['no-sequence', 'unread-file', 'unread'] as const;
+
+export type BlindCause = (typeof causes)[number];
+
+/** A time in which the log cannot show that something did not happen. */
+export interface BlindStretch extends UsecsRange {
+  /** Undefined if it is not of one HSM. */
+  readonly hsm?: string | undefined;
+  readonly cause: BlindCause;
+}
+
+/**
+ * Whose log a claim rests on.
+ * - a list: that of each of these HSMs. Their sequence numbers show what they lack, whatever other files were not read.
+ * - `every HSM`: all of the cluster, also those without a log here. Only one HSM logs the export of a key.
+ * - `any HSM`: at each moment, the unbroken log of one. Every HSM logs a login and a change of a user.
+ */
+export type Whose = readonly Pick<Hsm, 'name'>[] | 'every HSM' | 'any HSM';
+
+/** What the events of a record show. */
+interface ReplayedHsms {
+  readonly hsms: readonly Hsm[];
+  readonly gaps: readonly HsmGap[];
+  readonly firstUsecs: number;
+  readonly lastUsecs: number;
+}
+
+/** All times are Unix µs, and those of a question are inclusive. */
+export class BlindStretches {
+  /** The times whose events are known to be left out, for totals, rates and pauses. */
+  readonly holes: UnreadTimes;
+  private readonly stretches: readonly BlindStretch[];
+  private witnessed: UnreadTimes | undefined;
+
+  constructor(
+    private readonly record: ReplayedHsms,
+    stretches: readonly BlindStretch[],
+  ) {
+    this.stretches = causes.flatMap((cause) => stretches.filter((one) => one.cause === cause));
+    this.holes = new UnreadTimes(this.causedBy('unread'));
+  }
+
+  /** This list and further stretches. */
+  with(more: readonly BlindStretch[]): BlindStretches {
+    return new BlindStretches(this.record, [...this.stretches, ...more]);
+  }
+
+  /** Why the log cannot prove that something did not happen in a time; undefined if only a gap could hide it. */
+  whyUnproven(from = -Infinity, to = Infinity, whose: Whose = 'every HSM'): BlindCause | undefined {
+    return this.stretches.find((one) => this.blinds(one, from, to, whose))?.cause;
+  }
+
+  /** The earliest moment from which `whyUnproven` has no cause up to a time. It is later than a time that is blind itself. */
+  provenSinceUsecs(time: number, whose: Whose = 'every HSM'): number {
+    return this.stretches.reduce(
+      (since, one) => (one.to > since && this.blinds(one, -Infinity, time, whose) ? one.to : since),
+      -Infinity,
+    );
+  }
+
+  /** The stretches of one cause, for the finding or the sentence that explains it. No claim may rest on this. */
+  causedBy(cause: BlindCause): readonly BlindStretch[] {
+    return this.stretches.filter((one) => one.cause === cause);
+  }
+
+  private blinds(stretch: BlindStretch, from: number, to: number, whose: Whose): boolean {
+    if (stretch.from > to || stretch.to <= from) return false;
+    if (whose === 'every HSM') return true;
+    if (whose !== 'any HSM') return whose.some(({ name }) => isOfHsm(stretch, name));
+    if (stretch.cause === 'unread-file') return false;
+    this.witnessed ??= new UnreadTimes(this.record.hsms.flatMap((hsm) => this.unbrokenTimes(hsm)));
+    const rest = this.witnessed.readParts(
+      Math.max(from, stretch.from),
+      Math.min(to + 1, stretch.to),
+    );
+    return rest.length > 0;
+  }
+
+  /** The times in which an HSM has neither a gap nor a blind stretch. */
+  private unbrokenTimes({ name, firstUsecs, lastUsecs }: Hsm): readonly UsecsRange[] {
+    const { record } = this;
+    const broken = new UnreadTimes([
+      ...this.stretches.filter((one) => isOfHsm(one, name)),
+      ...record.gaps.flatMap(({ hsm, from, to }) =>
+        hsm === name && from < to ? { from, to } : [],
+      ),
+    ]);
+    const [from, to] = [firstUsecs - copyDelayUsecs, lastUsecs + copyDelayUsecs];
+    // Nothing is claimed about the time outside the log, so an HSM that reaches its edge covers that too.
+    return broken.readParts(
+      from <= record.firstUsecs ? -Infinity : from,
+      to >= record.lastUsecs ? Infinity : to,
+    );
+  }
+}
+
+function isOfHsm({ hsm, cause }: BlindStretch, name: string): boolean {
+  return hsm === undefined ? cause !== 'unread-file' : hsm === name;
+}
+
+/** The times in which the events of an HSM have no sequence numbers. */
+export function findUnnumberedStretches({ name: hsm, numbers }: Hsm): readonly BlindStretch[] {
+  return numbers === 'none' ? [{ hsm, from: -Infinity, to: Infinity, cause: 'no-sequence' }] : [];
+}
