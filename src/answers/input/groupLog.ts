@@ -1,11 +1,12 @@
 import * as l10n from '@vscode/l10n';
 import type { Retention } from '../../cluster/checkpoints/retention';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
+import type { MsRange } from '../../log/time/units';
 import { OrderedFetch } from '../../sources/fetch/orderedFetch';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import { HumanError } from '../../sources/humanError';
 import { type LogSource, listAllStreams } from '../../sources/model/logSource';
-import type { Cluster } from '../../sources/model/logGroup';
+import type { Cluster, StoredEvent } from '../../sources/model/logGroup';
 import { allTime } from '../../sources/model/timeRange';
 import { indexFetchedEvents } from './fetchedBatch';
 import { UnfetchedParts } from './inputErrors';
@@ -25,6 +26,7 @@ export function uncachedGroup(
     name: cluster.name,
     isSingleUse: true,
     retention: () => fetchGroupRetention(source, cluster, warn),
+    receipts: (range) => fetchReceipts(source, cluster, range, warn, signal),
     hsms: () => fetchClusterHsms(source, cluster, signal),
     async *batches() {
       const streams = await listAllStreams(source, cluster, signal);
@@ -67,8 +69,34 @@ export async function fetchGroupRetention(
   }
 }
 
+/** Reads the events outside the HSMs' streams with their times of ingestion. A failed call is reported, and gives none. */
+export async function fetchReceipts(
+  source: LogSource,
+  cluster: Cluster,
+  range: MsRange,
+  warn: (sentence: string) => void,
+  signal?: AbortSignal,
+): Promise<readonly StoredEvent[]> {
+  try {
+    const streams = await listAllStreams(source, cluster, signal);
+    const options = { direction: 'newer', range, hasIngestionTimes: true, signal } as const;
+    const pages = [];
+    for (const stream of streams.filter(({ kind }) => kind !== 'hsm'))
+      for await (const { events } of source.read(stream, options)) pages.push(events);
+    return pages.flat();
+  } catch (error) {
+    if (!(error instanceof HumanError)) throw error;
+    const sentence =
+      'It is unknown when certificate events arrived, so late ones count as changes. {0}';
+    warn(l10n.t(sentence, error.message));
+    return [];
+  }
+}
+
 /** A file, or a log group, whose events may expire. */
 export interface ExpiringLog extends LogFile {
   /** Only for a log group that was read. Resolves to undefined if the period is unknown. */
   readonly retention?: () => Promise<Retention | undefined>;
+  /** Only for a log group that was read: the certificate events of a period, with their times of ingestion. */
+  readonly receipts?: (range: MsRange) => Promise<readonly StoredEvent[]>;
 }

@@ -14,7 +14,13 @@ import type { ExpiringLog } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogSet } from '../logSet/logSet';
 import { clustersOf } from '../input/namedLog';
-import { assertOneCluster, fetchGroupExpiry, newHash, readGroupedLogs } from './groupedLogs';
+import {
+  assertOneCluster,
+  fetchGroupExpiry,
+  fetchReceiptTimes,
+  newHash,
+  readGroupedLogs,
+} from './groupedLogs';
 import { type GroupedLogs, groupLogEvents, firstAuditText, minClusterIdLength } from './logGrouper';
 import type { SavedCheckpoint } from './references';
 import { startOfDayMs } from './verify';
@@ -79,6 +85,7 @@ export async function checkpointGroupedLogs(
       from === -Infinity ? undefined : msToUsecs(startOfDayMs(Math.floor(usecsToMs(from)))),
     untilUsecs: to,
     expiryUsecs: isSequel ? first + 1 : group?.expiry && msToUsecs(group.expiry.before),
+    receivedSince: await fetchReceiptTimes(files, logs, before),
   });
   const { boots, ...recorded } = await run(steps, l10n.t('Hashing the events'));
   if (boots.length === 0 && before === undefined) {

@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
 import * as l10n from '@vscode/l10n';
-import type { HashFactory } from '../../cluster/checkpoints/canonicalForm';
+import { canonicalText, type HashFactory } from '../../cluster/checkpoints/canonicalForm';
 import type { Checkpoint, Expiry } from '../../cluster/checkpoints/checkpoint';
 import { findEarliestUsecs } from '../../cluster/checkpoints/dayEvents';
+import { findGrownTimes, maxLatenessUsecs } from '../../cluster/checkpoints/lateEvents';
+import type { ReceiptTimes } from '../../cluster/checkpoints/ranges';
 import { computeExpiry, describeShortening } from '../../cluster/checkpoints/retention';
 import { printable } from '../../log/text/printable';
-import { usecsToMs } from '../../log/time/units';
+import { msToUsecs, usecsToMs } from '../../log/time/units';
 import type { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
@@ -57,6 +59,27 @@ export async function fetchGroupExpiry(
     expiry: computeExpiry(saved?.expiry, present, usecsToMs(findEarliestUsecs(boots))),
     shortened: saved && describeShortening(saved, present),
   };
+}
+
+/** Asks the log group among the logs which certificate events it has received since a checkpoint, if that matters. */
+export async function fetchReceiptTimes(
+  files: readonly ExpiringLog[],
+  { boots }: GroupedLogs,
+  saved: Checkpoint | undefined,
+): Promise<ReceiptTimes | undefined> {
+  const group = files.find(({ receipts }) => receipts !== undefined);
+  const grown = group && saved && findGrownTimes(saved, boots);
+  if (saved === undefined || grown === undefined) return undefined;
+  // CloudWatch selects by its own timestamp, which may differ from the time in the message.
+  const from = Math.floor(usecsToMs(grown.from - maxLatenessUsecs));
+  const to = Math.ceil(usecsToMs(grown.to + maxLatenessUsecs));
+  const firstMs = new Map<string, number>();
+  for (const { message, ingestionTime = 0 } of (await group?.receipts?.({ from, to })) ?? []) {
+    const text = canonicalText(message, true);
+    firstMs.set(text, Math.min(ingestionTime, firstMs.get(text) ?? Infinity));
+  }
+  const since = [...firstMs].filter(([, timeMs]) => timeMs > saved.made);
+  return new Map(since.map(([text, timeMs]) => [text, msToUsecs(timeMs)]));
 }
 
 /** @throws HumanError if both clusters are known, and differ */

@@ -8,6 +8,7 @@ import {
   isTooNew,
   describeUncoveredEvents,
 } from '../../cluster/checkpoints/checkpointTest';
+import { describeLateEvents } from '../../cluster/checkpoints/lateEvents';
 import { formatRetention } from '../../cluster/checkpoints/retention';
 import {
   type EventDifference,
@@ -65,6 +66,7 @@ function rangeJson({
   day,
   sequences,
   events,
+  isLate,
   differences,
 }: ComparedRange): string {
   return jsonString({
@@ -76,6 +78,7 @@ function rangeJson({
     first: formatHex(sequences?.[0]),
     last: formatHex(sequences?.[1]),
     events,
+    late: isLate,
     differences: differences?.map(({ sequence, timeUsecs, reference, found }) => ({
       sequence: formatHex(sequence),
       time: isoMicroseconds(timeUsecs),
@@ -145,6 +148,7 @@ function cellsOf({ first, last, events }: RangeRun): readonly string[] {
     formatFromTo(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1])),
     formatInteger(events),
     ...(first.reason === undefined ? [] : [formatUncompared(first.reason)]),
+    ...(first.isLate ? [l10n.t('arrived late')] : []),
   ];
 }
 
@@ -196,6 +200,7 @@ function formatConclusion(verification: Verification): readonly string[] {
         'Only the oldest events are missing. If the retention period used to be shorter, they have expired: make a new checkpoint.',
       ),
     describeUncoveredEvents(ranges, saved === undefined ? 'copy' : 'checkpoint'),
+    describeLateEvents(ranges),
   ];
   return sentences.filter((sentence) => typeof sentence === 'string');
 }

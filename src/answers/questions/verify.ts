@@ -21,6 +21,7 @@ import { explainEmptyGroup } from './emptyGroup';
 import {
   assertOneCluster,
   fetchGroupExpiry,
+  fetchReceiptTimes,
   type GroupExpiry,
   newHash,
   readGroupedLogs,
@@ -128,6 +129,7 @@ export async function verifyGroupedLogs(
       expiryUsecs: expiry && msToUsecs(expiry.before),
       coveredUntilUsecs: 'made' in reference ? coveredUntil(reference) : copiedUntil(reference),
       hasUnread: logs.hasUnread,
+      receivedSince: await fetchReceiptTimes(files, logs, saved?.checkpoint),
     }),
     l10n.t('Comparing the events'),
   );

@@ -19,6 +19,7 @@ import {
   type ExpiringLog,
   fetchClusterHsms,
   fetchGroupRetention,
+  fetchReceipts,
 } from '../../answers/input/groupLog';
 import { UnfetchedParts } from '../../answers/input/inputErrors';
 import { type CommandArgs, stringValue } from '../command';
@@ -72,6 +73,7 @@ export function openGroupLog(
   const isPartial = (options.period ?? options.last) !== undefined;
   const asksTrail = args.values['no-cloudtrail'] !== true;
   const begun = io.nowMs?.() ?? systemClock.nowMs();
+  const warn = (sentence: string): void => printNote(io, sentence);
   return {
     name,
     isSingleUse: true,
@@ -96,9 +98,9 @@ export function openGroupLog(
       if (safety !== undefined) printNote(io, ...describeOutages(safety));
       return safety;
     },
-    retention: async () =>
-      source &&
-      fetchGroupRetention(source, parseGroupOperand(name), (sentence) => printNote(io, sentence)),
+    retention: async () => source && fetchGroupRetention(source, parseGroupOperand(name), warn),
+    receipts: async (range) =>
+      source ? fetchReceipts(source, parseGroupOperand(name), range, warn) : [],
     async *batches() {
       const stopping = new AbortController();
       const { signal } = stopping;

@@ -3,6 +3,7 @@ import { createCheckpoint, type NewCheckpoint } from '../../answers/questions/ch
 import { readCheckpoint } from '../../answers/questions/references';
 import { countByVerdict } from '../../answers/questions/verify';
 import { formatCheckpoint } from '../../cluster/checkpoints/checkpointFile';
+import { describeLateEvents } from '../../cluster/checkpoints/lateEvents';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtcDay, isoTime } from '../../log/time/moments';
 import { usecsToMs } from '../../log/time/units';
@@ -85,6 +86,7 @@ function reportFaults(created: NewCheckpoint, io: Io): boolean {
   const absent = missing + open + (isSequel ? expired : 0);
   const sentences = [
     shortened,
+    describeLateEvents(ranges),
     changed + missing > 0 &&
       l10n.t(
         'The log has changed since the previous checkpoint, whose hashes are kept. Run “cloudhsm-logs verify” to see where.',

@@ -1,6 +1,7 @@
 import { isMasked } from '../../log/text/masking';
 import type { HashedBlock, SequenceRun } from './checkpoint';
 import type { DayEvents, DayRows } from './dayEvents';
+import { findLateRows } from './lateEvents';
 import { type ComparedDay, type DayContext, type DayRange, toDayRange } from './ranges';
 
 /** Compares a day's events with the blocks that a checkpoint has of that day. */
@@ -34,11 +35,18 @@ function compareWithBlock(
   block: HashedBlock,
   found: DayEvents,
   rows: DayRows,
-  { hasher, expiryUsecs, absent }: DayContext,
+  context: DayContext,
 ): readonly DayRange[] {
+  const { hasher, expiryUsecs, absent } = context;
   const gone = block.runs.length > 0 ? findMissingRuns(block, found, rows) : [];
   if (gone.length === 0 && rows.length >= block.events) {
     if (found.hash(rows, hasher) === block.sha256) return [toDayRange(block, 'same')];
+    const late = findLateRows(block, found, rows, context);
+    if (late.length > 0)
+      return [
+        toDayRange(block, 'same'),
+        { ...toDayRange(found.extent(late), 'added'), isLate: true },
+      ];
     return rows.some((row) => isMasked(found.text(row)))
       ? [toDayRange(block, 'not-compared', 'masked')]
       : [toDayRange(block, 'changed')];

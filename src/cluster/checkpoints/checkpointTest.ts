@@ -9,6 +9,7 @@ import { formatLength, formatName } from '../phrases';
 import { groupOfOne, type Observation, type SourceCheck } from '../findings/detect/observations';
 import type { HashFactory } from './canonicalForm';
 import { bootNameKey, formatDayNumber } from './checkpoint';
+import { describeLateEvents } from './lateEvents';
 import {
   type ComparedRange,
   type RangeRun,
@@ -165,7 +166,10 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
   }[test.result];
   if (test.events.expired > 0)
     notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
-  return notes.concat(describeUncoveredEvents(test.ranges, 'checkpoint') ?? []);
+  return notes.concat(
+    describeUncoveredEvents(test.ranges, 'checkpoint') ?? [],
+    describeLateEvents(test.ranges) ?? [],
+  );
 }
 
 export function isChangedOrMissing({ verdict }: ComparedRange): boolean {

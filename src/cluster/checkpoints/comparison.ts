@@ -23,6 +23,7 @@ import {
   type ComparedRange,
   toDayRange,
   rangeWithEvents,
+  type ReceiptTimes,
 } from './ranges';
 
 export interface ComparisonOptions {
@@ -37,6 +38,8 @@ export interface ComparisonOptions {
   readonly coveredUntilUsecs?: ((boot: BootName) => number) | undefined;
   /** Whether some of the logs could not be read. */
   readonly hasUnread?: boolean;
+  /** Undefined unless a log group has certificate events that may have arrived late. */
+  readonly receivedSince?: ReceiptTimes | undefined;
 }
 
 /** Gives a verdict on every event of either side. Ranges are by boot, day and sequence number. */
@@ -66,8 +69,8 @@ export interface HashedBoots {
 
 /**
  * Adds blocks for the events that `previous` does not cover. Its own blocks stay as they are, so a
- * rewritten event is never hashed. Only the last day of a boot, which may have continued, becomes
- * one block again, and only if it is proved unchanged.
+ * rewritten event is never hashed. Only the last day of a boot, which may have continued, and a day
+ * with late events become one block again, and only if they are proved unchanged.
  * Events from `untilUsecs` on are not added, but still compared.
  */
 export function* hashNewEvents(
@@ -84,13 +87,14 @@ export function* hashNewEvents(
     const blocks: HashedBlock[] = [];
     for (const { events, ranges, rest: added, known } of compareDays(pair, hasher, options)) {
       const rest = added.filter((row) => events.timeUsecs(row) < untilUsecs);
-      const hasContinued =
-        events.day === lastDay &&
-        rest.length > 0 &&
-        rest.length === added.length &&
-        ranges.every(({ verdict }) => verdict === 'same' || verdict === 'added');
-      if (hasContinued) blocks.push(events.block(events.rows, hasher));
-      else blocks.push(...known, ...(rest.length > 0 ? [events.block(rest, hasher)] : []));
+      const hasGrown =
+        (events.day === lastDay && rest.length > 0 && rest.length === added.length) ||
+        ranges.some(({ isLate }) => isLate);
+      if (hasGrown && ranges.every(({ verdict }) => verdict === 'same' || verdict === 'added')) {
+        const later = new Set(added.filter((row) => events.timeUsecs(row) >= untilUsecs));
+        const rows = events.rows.filter((row) => !later.has(row));
+        blocks.push(events.block(rows, hasher));
+      } else blocks.push(...known, ...(rest.length > 0 ? [events.block(rest, hasher)] : []));
       if (pair.name.kind === 'numbered' && events.conflicts > 0)
         conflicts += rest.length - new Set(rest.map((row) => events.key(row))).size;
       for (const range of ranges)
@@ -110,9 +114,11 @@ function blocksOf(reference: ReferenceBoot | undefined): readonly HashedBlock[] 
 function* compareDays(
   { name, reference, found, isUnsure }: BootPair,
   hasher: BlockHasher,
-  { expiryUsecs = -Infinity, hasUnread = false, coveredUntilUsecs, ...period }: ComparisonOptions,
+  options: ComparisonOptions,
 ): Iterable<ComparedDay & { readonly events: DayEvents; readonly known: readonly HashedBlock[] }> {
-  const context: DayContext = { hasher, expiryUsecs, absent: judgeAbsence(hasUnread, isUnsure) };
+  const { expiryUsecs = -Infinity, hasUnread = false, coveredUntilUsecs, receivedSince } = options;
+  const absent = judgeAbsence(hasUnread, isUnsure);
+  const context: DayContext = { hasher, expiryUsecs, absent, receivedSince };
   const copies = reference !== undefined && 'days' in reference ? [reference] : [];
   const blocks = groupBy(blocksOf(reference), ({ day }) => day);
   const days = new Set([...blocks.keys(), ...[...copies, ...found].flatMap(daysOf)]);
@@ -122,7 +128,7 @@ function* compareDays(
   for (const day of [...days].sort((one, other) => one - other)) {
     const known = blocks.get(day) ?? [];
     const copy = new DayEvents(name.kind, day, copies);
-    const why = whySkipped(day, period);
+    const why = whySkipped(day, options);
     if (why !== undefined) {
       const extents = copy.rows.length > 0 ? [copy.extent(copy.rows)] : known;
       const ranges = extents.map((extent) => toDayRange(extent, 'not-compared', why));

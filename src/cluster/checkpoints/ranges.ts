@@ -45,6 +45,8 @@ export interface DayRange {
   readonly events: number;
   /** Of added events: how many are so old that the checkpoint or copy should have them. */
   readonly earlier?: number;
+  /** Of added events: whether they belong among the hashed ones, but reached CloudWatch later. */
+  readonly isLate?: true;
   /** Against a copy: the first `maxDifferences` events of a range that differs. */
   readonly differences?: readonly EventDifference[];
 }
@@ -55,6 +57,9 @@ export interface ComparedRange extends DayRange {
 
 export const maxDifferences = 100;
 
+/** When CloudWatch received the certificate events that it lacked at the checkpoint. Unix µs, by canonical text. */
+export type ReceiptTimes = ReadonlyMap<string, number>;
+
 /** What the comparison of a day needs to know. */
 export interface DayContext {
   readonly hasher: BlockHasher;
@@ -62,6 +67,7 @@ export interface DayContext {
   readonly expiryUsecs: number;
   /** The verdict on events that are not there and cannot have expired. */
   readonly absent: Pick<DayRange, 'verdict' | 'reason'>;
+  readonly receivedSince: ReceiptTimes | undefined;
 }
 
 export interface ComparedDay {
@@ -142,10 +148,10 @@ export function joinComparedRanges(ranges: readonly ComparedRange[]): readonly R
 
 function continues(
   before: ComparedRange,
-  { boot, verdict, reason, sequences }: ComparedRange,
+  { boot, verdict, reason, sequences, isLate }: ComparedRange,
 ): boolean {
   if (before.boot !== boot || before.verdict !== verdict || before.reason !== reason) return false;
-  if (verdict === 'changed') return false;
+  if (verdict === 'changed' || before.isLate !== isLate) return false;
   if (sequences === undefined || before.sequences === undefined) return true;
   return sequences[0] === before.sequences[1] + 1;
 }

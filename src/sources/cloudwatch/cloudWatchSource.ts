@@ -200,7 +200,7 @@ export class CloudWatchSource implements LogSource {
 
   private async requestEvents(
     { cluster: { logGroup }, name }: KnownStream,
-    { direction, range, pageEvents, signal, from: token }: StreamReadOptions,
+    { direction, range, pageEvents, hasIngestionTimes, signal, from: token }: StreamReadOptions,
   ): Promise<EventPage> {
     const older = direction === 'older';
     const request = {
@@ -215,10 +215,9 @@ export class CloudWatchSource implements LogSource {
     const target = { operation: 'GetLogEvents', logGroup, logStream: name } as const;
     const answer = await this.requestPage(target, request, signal);
     const next = nextPageToken(older ? answer.nextBackwardToken : answer.nextForwardToken, token);
-    const events = (answer.events ?? []).map(({ timestamp = 0, message = '' }) => ({
-      timestamp,
-      message,
-    }));
+    const events = (answer.events ?? []).map(({ timestamp = 0, message = '', ingestionTime = 0 }) =>
+      hasIngestionTimes ? { timestamp, message, ingestionTime } : { timestamp, message },
+    );
     return { events, next };
   }
 

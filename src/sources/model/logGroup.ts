@@ -99,4 +99,6 @@ export interface StoredEvent {
   /** CloudWatch's timestamp, in Unix ms. The message has the exact time. */
   readonly timestamp: number;
   readonly message: string;
+  /** When CloudWatch received it, in Unix ms. Only if that was asked for; no cache keeps it. */
+  readonly ingestionTime?: number;
 }

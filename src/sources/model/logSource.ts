@@ -36,6 +36,8 @@ export interface StreamReadOptions {
   readonly from?: string | undefined;
   /** Maximum events per page. By default the source decides. */
   readonly pageEvents?: number;
+  /** Whether the events are to have their `ingestionTime`, if the source knows it. */
+  readonly hasIngestionTimes?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -12,6 +12,7 @@ import {
   isTooNew,
   findUncoveredEvents,
 } from '../../checkpoints/checkpointTest';
+import { countLateEvents } from '../../checkpoints/lateEvents';
 import type { ComparedRange } from '../../checkpoints/ranges';
 import type { Fault } from '../../findings/activity/faults';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
@@ -54,6 +55,16 @@ function describeUnverified(
     'The checkpoint lacks {0} ({1})',
     hsms.length === 0 ? count : l10n.t('{0} of {1}', count, whose),
     calendar.days(days[0] * dayUsecs, days[1] * dayUsecs),
+  );
+}
+
+function describeLate(ranges: readonly ComparedRange[]): string | undefined {
+  const count = countLateEvents(ranges);
+  if (count === 0) return undefined;
+  return pluralise(
+    count,
+    '1 certificate event arrived late, and is not verified',
+    '{0} certificate events arrived late, and are not verified',
   );
 }
 
@@ -197,7 +208,7 @@ export function claimVerification(input: VerifiedFacts): Claim {
   const verb = countEvents(same, 'same') === 1 ? l10n.t('is unchanged') : l10n.t('are unchanged');
   const unchanged = l10n.t('{0} {1} since {2}', formatVerified(same, input), verb, checkpoint);
   const lacked = describeUnverified(own, input);
-  const clause = lacked === undefined ? unchanged : `${unchanged}. ${lacked}`;
+  const clause = distinct([unchanged, lacked, describeLate(own)]).join('. ');
   if (isTooNew(test)) return [formatTooNew(), clause];
   if (lacked !== undefined) return [l10n.t('This period was verified only in part:'), clause];
   return [l10n.t('This period is verified up to the checkpoint:'), clause, true];
