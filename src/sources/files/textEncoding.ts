@@ -21,11 +21,11 @@ export class Utf8 {
   }
 
   /**
-   * Detects the encoding from the first bytes.
+   * Takes the encoding from the byte order mark.
    * @param isMixed passes on any UTF-16 within UTF-8 as it is
    */
   static async of(bytes: ByteQueue, isMixed = false): Promise<Utf8> {
-    const { name, mark } = detectEncoding(await bytes.peek(encodingSample));
+    const { name, mark } = detectEncoding(await bytes.peek(longestMark));
     bytes.take(mark);
     const chunks = bytes.all();
     if (name !== 'utf-8') return new Utf8(transcodeToUtf8(chunks, name), false, mark);
@@ -66,10 +66,14 @@ export class ChangedEncoding extends HumanError {
   /** @param offset the byte offset at which UTF-16 starts */
   constructor(offset: number) {
     super(
-      l10n.t(
-        'from byte {0} on it is written in UTF-16, as PowerShell appends it. Save all of it as UTF-8, and read it again.',
-        offset,
-      ),
+      offset === 0
+        ? l10n.t(
+            'it is written in UTF-16 without a byte order mark. Save it as UTF-8, and read it again.',
+          )
+        : l10n.t(
+            'from byte {0} on it is written in UTF-16, as PowerShell appends it. Save all of it as UTF-8, and read it again.',
+            offset,
+          ),
     );
   }
 }
@@ -100,8 +104,8 @@ export interface TextEncoding {
   readonly mark: number;
 }
 
-/** Bytes needed to detect the encoding. */
-const encodingSample = 64;
+/** In bytes. */
+const longestMark = 3;
 
 const marks = [
   { bytes: [0xef, 0xbb, 0xbf], name: 'utf-8' },
@@ -109,26 +113,16 @@ const marks = [
   { bytes: [0xfe, 0xff], name: 'utf-16be' },
 ] as const;
 
-/** Detects the encoding from a byte order mark or the zero bytes of UTF-16. Defaults to UTF-8. */
+/** The encoding that a byte order mark names. Text without one is UTF-8. */
 export function detectEncoding(head: Uint8Array): TextEncoding {
   const marked = marks.find(({ bytes }) => bytes.every((byte, at) => head[at] === byte));
-  return marked === undefined
-    ? { name: detectWithoutMark(head.subarray(0, encodingSample)), mark: 0 }
-    : { name: marked.name, mark: marked.bytes.length };
+  return { name: marked?.name ?? 'utf-8', mark: marked?.bytes.length ?? 0 };
 }
 
-/** ASCII in UTF-16: every second byte is 0, the others are not. */
-function detectWithoutMark(sample: Uint8Array): TextEncoding['name'] {
-  const half = Math.floor(sample.length / 2);
-  if (half < 4 || !sample.includes(0)) return 'utf-8';
-  const zeroes = (from: number): number =>
-    sample.filter((byte, at) => at % 2 === from && byte === 0).length;
-  const [even, odd] = [zeroes(0), zeroes(1)];
-  if (even === 0 && odd === half) return 'utf-16le';
-  return odd === 0 && even >= half ? 'utf-16be' : 'utf-8';
-}
-
-/** Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets. */
+/**
+ * Decodes UTF-8, UTF-16, UTF-16 that PowerShell appended to UTF-8, and the Windows-1252 of spreadsheets.
+ * @throws ChangedEncoding for UTF-16 without a byte order mark
+ */
 export function decodeFileText(whole: Uint8Array): string {
   const bytes = Buffer.from(whole.buffer, whole.byteOffset, whole.length);
   const { name, mark } = detectEncoding(bytes);
@@ -136,6 +130,7 @@ export function decodeFileText(whole: Uint8Array): string {
   // Several times as fast as the general case.
   if (isAscii(bytes) && !bytes.includes(0)) return bytes.toString('latin1');
   const wide = bytes.includes(0) ? findUtf16Start(bytes.toString('latin1')) : undefined;
+  if (wide === 0) throw new ChangedEncoding(wide);
   const narrow = bytes.subarray(mark, wide);
   // The last character may be cut.
   const lastAscii = narrow.findLastIndex((byte) => byte < 0x80);

@@ -1,8 +1,8 @@
-import { isUtf8 } from 'node:buffer';
 import { readFile } from 'node:fs/promises';
 import * as l10n from '@vscode/l10n';
 import { getOrAdd } from '../../../log/collections/maps';
 import { printable } from '../../../log/text/printable';
+import { decodeFileText } from '../../files/textEncoding';
 import { HumanError } from '../../humanError';
 import { hasOpenQuote, withoutComment } from './shellWords';
 
@@ -47,15 +47,22 @@ const headerWord = /^(profile |sso-session |services |default$)/;
  * but a mistake fails only the profile whose credentials it puts in doubt.
  */
 export async function readConfigFile(file: string): Promise<ConfigFile> {
-  // The AWS CLI, too, takes a file that it cannot open as empty.
-  const bytes = await readFile(file).catch(() => Buffer.alloc(0));
-  const encoding = isUtf8(bytes) ? 'utf8' : bytes.includes(0) ? 'utf16le' : 'latin1';
-  const lines = bytes.toString(encoding).split(/\r\n?|\n/);
+  const lines = (await readText(file)).split(/\r\n?|\n/);
   const parser = new ConfigParser();
   for (const [index, line] of lines.entries())
     parser.addLine(line, l10n.t('{0}, line {1}', file, index + 1));
   inheritDefaults(parser.file.sections);
   return parser.file;
+}
+
+async function readText(file: string): Promise<string> {
+  // The AWS CLI, too, takes a file that it cannot open as empty.
+  const bytes = await readFile(file).catch(() => Buffer.alloc(0));
+  try {
+    return decodeFileText(bytes);
+  } catch (error) {
+    throw configError(file, (error as Error).message);
+  }
 }
 
 class ConfigParser {

@@ -119,12 +119,16 @@ describe('opening a log', () => {
     }
   });
 
-  it('reads UTF-8 and UTF-16 with or without a byte order mark, and replaces invalid bytes', async () => {
-    for (const mark of ['\ufeff', '']) {
-      const utf16 = Buffer.from(mark + raw.toString(), 'utf16le');
-      assert.deepEqual(messages(await readPiped([Buffer.from(utf16)])), storedMessages);
-      assert.deepEqual(messages(await readPiped([utf16.swap16()])), storedMessages);
-    }
+  it('names the cause if UTF-16 has no byte order mark', async () => {
+    const utf16 = Buffer.from(raw.toString(), 'utf16le');
+    for (const bytes of [utf16, Buffer.from(utf16).swap16()])
+      await assert.rejects(readPiped([bytes]), /UTF-16 without a byte order mark/);
+  });
+
+  it('reads UTF-8 and UTF-16 with a byte order mark, and replaces invalid bytes', async () => {
+    const utf16 = Buffer.from(`\ufeff${raw.toString()}`, 'utf16le');
+    assert.deepEqual(messages(await readPiped([Buffer.from(utf16)])), storedMessages);
+    assert.deepEqual(messages(await readPiped([utf16.swap16()])), storedMessages);
     const marked = await readAll(await openLog(write('marked.log', `\ufeff${raw.toString()}`)));
     assert.deepEqual(messages(marked), storedMessages);
     assert.equal(marked.records[0]?.source?.offset, 3);

@@ -225,6 +225,11 @@ export const forgivenForms: readonly ProfileForm[] = [
 ];
 
 export const refusedForms: readonly ProfileForm[] = [
+  {
+    with: 'UTF-16 without a byte order mark',
+    credentials: Buffer.from(`[p]\n${ownKeys}`, 'utf16le'),
+    expected: /credentials: it is written in UTF-16 without a byte order mark/,
+  },
   { with: 'no section', expected: /have no profile "p"/ },
   {
     with: 'an unclosed header',

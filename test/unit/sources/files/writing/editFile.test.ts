@@ -225,13 +225,19 @@ describe('editing a file', () => {
     'UTF-16BE': (text: string) => Buffer.from(text, 'utf16le').swap16(),
   };
   for (const [name, encode] of Object.entries(encodings))
-    it(`keeps ${name}, with or without a byte order mark`, async () => {
-      for (const before of ['// café\r\n', '\ufeff// café\r\n', '\ufeff']) {
+    it(`keeps ${name} and its byte order mark`, async () => {
+      for (const before of ['\ufeff// café\r\n', '\ufeff']) {
         fs.writeFileSync(file, encode(before));
         await editFile(file, (text) => `${text}"Łukasz 🔑"`);
         assert.deepEqual(fs.readFileSync(file), encode(`${before}"Łukasz 🔑"`));
       }
     });
+
+  it('adds no byte order mark to UTF-8', async () => {
+    fs.writeFileSync(file, '// café\r\n');
+    await editFile(file, (text) => `${text}"Łukasz 🔑"`);
+    assert.deepEqual(fs.readFileSync(file), Buffer.from('// café\r\n"Łukasz 🔑"'));
+  });
 
   it('keeps Windows-1252, and escapes characters that it cannot encode', async () => {
     const before = '// \x93ok\x94 \x96 \x80 \x81\n';
