@@ -5,15 +5,13 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
-import type * as vscode from 'vscode';
 import { buildDecodedView } from '../../src/answers/decoded/viewBuilder';
 import type { NamedLog } from '../../src/answers/input/namedLog';
 import { defaultColumns } from '../../src/log/export/decodedColumns';
 import { atOnce } from '../../src/log/collections/slices';
 import { AuditLog } from '../../src/log/table/auditLog';
-import type * as Exports from '../../src/vscode/export/exportedEvents';
+import { type ExportFormat, exportSteps } from '../../src/answers/export/exportedEvents';
 import { mixedForms, printedForms } from '../fixtures/printedForms';
-import { loadWithFakeVscode } from './fakeVscode';
 import { writeBusyCluster } from './fixtures/busyYear';
 import { amount, isTrial, mediansInTurn } from './measure';
 import { countWords, printTable, runBench, timeWords } from './report';
@@ -46,7 +44,6 @@ const commands = [
   'checkpoint',
 ];
 
-const sources = path.join(__dirname, '../../src');
 const requestedRows = process.argv.slice(3);
 /** A trial leaves out most commands, because each starts five processes. */
 const chosenRows =
@@ -90,15 +87,13 @@ function inEditor(work: (logs: readonly NamedLog[]) => unknown): TimedTask {
   };
 }
 
-function exportTask(format: Exports.ExportFormat): TimedTask {
-  const file = path.join(sources, 'vscode/export/exportedEvents.js');
-  const { exportSteps } = loadWithFakeVscode(file) as typeof Exports;
+function exportTask(format: ExportFormat): TimedTask {
   return inEditor((logs) => {
-    const files: unknown = logs.map(({ name }) => ({ scheme: 'file', fsPath: name }));
+    const files = logs.map(({ name = '' }) => ({ file: name }));
     const events = logs.flatMap(({ log: { length } }, log) =>
       Array.from({ length }, (_, row) => ({ log, row })),
     );
-    atOnce(exportSteps({ sources: files as vscode.Uri[], logs, events }, format, () => undefined));
+    atOnce(exportSteps({ sources: files, logs, events }, format, () => undefined));
   });
 }
 

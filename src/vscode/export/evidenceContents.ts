@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatEventCount } from '../../log/text/quantities';
-import type { EventList } from './exportedEvents';
+import type { EventList } from '../../answers/export/exportedEvents';
 
 /** Says what an evidence folder will hold, which can be much more than the events that were chosen. */
 export function describeEvidence({ logs, events }: EventList): string {

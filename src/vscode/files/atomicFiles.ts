@@ -86,8 +86,3 @@ export async function findUnusedFile(uri: vscode.Uri): Promise<vscode.Uri> {
     file = uri.with({ path: uri.path.replace(/(?:\.\w+)?$/, `-${number}$&`) });
   return file;
 }
-
-/** The digest in hexadecimal. */
-export async function sha256(bytes: Uint8Array): Promise<string> {
-  return Buffer.from(await crypto.subtle.digest('SHA-256', bytes)).toString('hex');
-}

@@ -5,7 +5,7 @@ import { formatEventCount } from '../../../src/log/text/quantities';
 import { readRawSource } from '../../../src/vscode/commands/export/rawSource';
 import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
 import { clusterUri } from '../../../src/vscode/addresses/explorerAddress';
-import type { EvidenceManifest } from '../../../src/vscode/export/manifest';
+import type { EvidenceManifest } from '../../../src/answers/export/manifest';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
 import { acceptQuestions, stubPrompt, restorePrompts } from '../answers';

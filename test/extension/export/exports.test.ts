@@ -7,13 +7,14 @@ import * as vscode from 'vscode';
 import { atOnce } from '../../../src/log/collections/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import type { LogRow } from '../../../src/answers/input/namedLog';
-import { buildEvidenceFiles, type RawSource } from '../../../src/vscode/export/evidenceFiles';
+import { buildEvidenceFiles } from '../../../src/answers/export/evidenceFiles';
+import type { RawSource } from '../../../src/answers/export/rawSource';
 import {
   exportSteps,
   type EventList,
   type ExportFormat,
-} from '../../../src/vscode/export/exportedEvents';
-import type { EvidenceSource, EvidenceManifest } from '../../../src/vscode/export/manifest';
+} from '../../../src/answers/export/exportedEvents';
+import type { EvidenceSource, EvidenceManifest } from '../../../src/answers/export/manifest';
 import { writeFileAtomically, writeFolderAtomically } from '../../../src/vscode/files/atomicFiles';
 import { findStreamArn } from '../../../src/vscode/addresses/streamAddress';
 import { skip } from '../../host/skips';
@@ -51,7 +52,7 @@ function select(fromLine: number, toLine: number): void {
 function list(name = '/tmp/hsm-aaaaaaaaaaa.log', events?: readonly LogRow[]): EventList {
   const log = AuditLog.of(text);
   return {
-    sources: [vscode.Uri.file(name)],
+    sources: [{ file: name }],
     logs: [{ log, name: 'hsm-aaaaaaaaaaa' }],
     events: events ?? [0, 1, 2].map((row) => ({ log: 0, row })),
   };
@@ -196,7 +197,9 @@ describe('evidence', () => {
         list: of,
         raw: [
           {
-            uri: of.sources[0]!,
+            address: vscode.Uri.file(name).toString(),
+            baseName: path.basename(name),
+            path: name,
             bytes: new TextEncoder().encode(content),
             arn: 'arn:aws:logs:eu-central-1:123456789012:log-group:x:log-stream:y',
             whole: false,

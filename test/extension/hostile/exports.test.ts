@@ -1,23 +1,22 @@
 import * as assert from 'node:assert/strict';
-import * as vscode from 'vscode';
 import { formatTerm } from '../../../src/log/search/searchTerms';
 import { formatEventMarkdown, formatEventLine } from '../../../src/log/export/markdown';
 import { atOnce } from '../../../src/log/collections/slices';
 import { AuditLog } from '../../../src/log/table/auditLog';
 import { safeFileName } from '../../../src/log/text/printable';
-import { buildEvidenceFiles } from '../../../src/vscode/export/evidenceFiles';
+import { buildEvidenceFiles } from '../../../src/answers/export/evidenceFiles';
 import {
   exportSteps,
   type EventList,
   type ExportFormat,
-} from '../../../src/vscode/export/exportedEvents';
+} from '../../../src/answers/export/exportedEvents';
 import { itKeepsTextInert, type Surface } from '../../fixtures/hostileSurfaces';
 import { hostileLog, hostileTexts, unknownLines } from '../../fixtures/hostileTexts';
 
 function list(text = hostileLog): EventList {
   const log = AuditLog.of(text);
   return {
-    sources: [vscode.Uri.file('/tmp/hsm-a.log')],
+    sources: [{ file: '/tmp/hsm-a.log' }],
     logs: [{ log, name: 'hsm-a' }],
     events: Array.from({ length: log.length }, (_, row) => ({ log: 0, row })),
   };
@@ -98,12 +97,15 @@ const surfaces: Readonly<Record<string, Surface>> = {
   'the manifest of evidence': {
     holds: 'all',
     async texts() {
+      const name = hostileTexts.map(({ text }) => text).join('');
       const files = await buildEvidenceFiles(
         {
           list: list(),
           raw: [
             {
-              uri: vscode.Uri.file(`/tmp/${hostileTexts.map(({ text }) => text).join('')}`),
+              address: name,
+              baseName: name,
+              path: null,
               bytes: new TextEncoder().encode(hostileLog),
               whole: true,
             },

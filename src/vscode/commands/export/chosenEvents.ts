@@ -4,7 +4,8 @@ import { type LogRow } from '../../../answers/input/namedLog';
 import { type EventOrder } from '../../../answers/input/timeline';
 import { hostSlicing, inSlices } from '../../../log/collections/slices';
 import { timelineOptionsOf } from '../../addresses/decodedAddress';
-import type { EventList } from '../../export/exportedEvents';
+import type { EventList } from '../../../answers/export/exportedEvents';
+import { toExportSource } from '../../export/exportSource';
 import { HumanError } from '../../../sources/humanError';
 import { getActiveLog, type ActiveLog, type ChosenEvents, type LogContext } from '../activeLog';
 import { LogSet } from '../../../answers/logSet/logSet';
@@ -104,7 +105,7 @@ export async function askForExportChoice(
   nowMs: number,
   clientLines = 0,
 ): Promise<ExportChoice | undefined> {
-  const sources = logs.map(({ source }) => source);
+  const sources = logs.map(({ source }) => toExportSource(source));
   // Includes events that did not fit in the tab.
   const wanted = timelineOptionsOf(address, nowMs, withIncidents);
   const order = await inSlices(new LogSet(logs).timeline(wanted), hostSlicing);

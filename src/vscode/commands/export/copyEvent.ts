@@ -2,7 +2,8 @@ import * as vscode from 'vscode';
 import { hostSlicing, inSlices } from '../../../log/collections/slices';
 import { formatEventMarkdown, formatEventLine } from '../../../log/export/markdown';
 import { formatEventJson } from '../../../log/export/ndjson';
-import { exportOriginOf } from '../../export/exportedEvents';
+import { exportOriginOf } from '../../../answers/export/exportedEvents';
+import { toExportSource } from '../../export/exportSource';
 import { HumanError } from '../../../sources/humanError';
 import { requireSelection } from '../activeLog';
 import { getChosenEvents } from './chosenEvents';
@@ -33,7 +34,7 @@ function createCopyCommand(text: (events: readonly CopiedEvent[]) => string): Co
       );
     }
     const who = await inSlices(new LogSet(logs).senderLookup(), hostSlicing);
-    const list = { sources: logs.map(({ source }) => source), logs };
+    const list = { sources: logs.map(({ source }) => toExportSource(source)), logs };
     const copied = events.flatMap(({ log: number, row }) => {
       const log = logs[number]?.log;
       const origin = exportOriginOf(list, { log: number, row });

@@ -3,12 +3,12 @@ import { inBatches } from '../../../log/collections/batches';
 import { withoutLinks } from '../../../log/text/withoutLinks';
 import {
   exportSteps,
-  exportFileName,
   includesSenders,
   type EventList,
   type ExportedRow,
   type ExportFormat,
-} from '../../export/exportedEvents';
+} from '../../../answers/export/exportedEvents';
+import { toExportSource } from '../../export/exportSource';
 import { hostSlicing, inSlices, type Steps } from '../../../log/collections/slices';
 import { bareName } from '../../addresses/tabName';
 import { writeFileAtomically } from '../../files/atomicFiles';
@@ -61,7 +61,7 @@ function* mergeClientRows(
   if (clients === undefined) return list;
   const { rows, found, hsms } = clients;
   const files = rows.logs.map(({ origin, name }) =>
-    origin === undefined ? name : exportFileName(vscode.Uri.parse(origin)),
+    origin === undefined ? name : toExportSource(vscode.Uri.parse(origin)).file,
   );
   const merged: ExportedRow[] = [];
   let next = 0;

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { LogSet } from '../../../answers/logSet/logSet';
 import { describeEvidence } from '../../export/evidenceContents';
-import { buildEvidenceFiles } from '../../export/evidenceFiles';
+import { buildEvidenceFiles } from '../../../answers/export/evidenceFiles';
 import { hostSlicing } from '../../../log/collections/slices';
 import { baseName } from '../../addresses/tabName';
 import { writeFolderAtomically } from '../../files/atomicFiles';
@@ -33,7 +33,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
   const question = vscode.l10n.t('Export this evidence?');
   const yes = vscode.l10n.t('Choose a Folder…');
   if (!(await withFocus(() => confirm(question, describeEvidence(choice.list), yes)))) return;
-  const { sources } = choice.list;
+  const sources = chosen.logs.map(({ source }) => source);
   const folder = await askForFolder(proposeFolder(chosen.address.sources[0]));
   if (folder === undefined) return;
   const nowMs = context.nowMs();

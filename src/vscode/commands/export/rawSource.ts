@@ -1,7 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import * as vscode from 'vscode';
 import { createNodeDisk } from '../../../answers/input/disk';
-import { type NamedLog, streamOfRow } from '../../../answers/input/namedLog';
+import type { NamedLog } from '../../../answers/input/namedLog';
 import { formatSearchQuery } from '../../../log/cloudwatchSearch/searchQuery';
 import { isoMicroseconds } from '../../../log/time/moments';
 import {
@@ -10,11 +10,17 @@ import {
   type SearchResultAddress,
 } from '../../addresses/legacyAddresses';
 import type { SourceLog } from '../../decodedText/sourceLogs';
-import type { RawSource } from '../../export/evidenceFiles';
-import type { SourceRange } from '../../export/manifest';
+import {
+  assertCopyable,
+  type RawSource,
+  serialiseCache,
+  type SourceLocation,
+} from '../../../answers/export/rawSource';
+import type { SourceRange } from '../../../answers/export/manifest';
 import { parseStreamUri, type StreamAddress } from '../../addresses/streamAddress';
 import { findEnclosingArchive } from '../../../sources/files/archives/archives';
-import { HumanError } from '../../../sources/humanError';
+import { baseName } from '../../addresses/tabName';
+import { isStoredFile } from '../../files/atomicFiles';
 import { endOfTimeMs } from '../../../sources/model/timeRange';
 import type { MsRange } from '../../../log/time/units';
 import type { CommandContext } from '../context';
@@ -26,22 +32,13 @@ type Sources = Pick<CommandContext, 'arnOf'> & {
   readonly legacyDocuments: Pick<CommandContext['legacyDocuments'], 'read'>;
 };
 
-/** Evidence is built in memory and compared with its log as a single string. */
-const maxBytes = 500_000_000;
-
 /** One source per log. Logs from the same file share an object. */
 export async function readRawSources(
   context: Sources,
   logs: readonly SourceLog[],
   signal: AbortSignal,
 ): Promise<readonly RawSource[]> {
-  if (logs.some(({ log }) => log.content.length > maxBytes)) {
-    throw new HumanError(
-      vscode.l10n.t(
-        'A log of more than 500 MB cannot be exported as evidence. Keep the file itself, with the report of cloudhsm-logs audit.',
-      ),
-    );
-  }
+  assertCopyable(logs.map(({ log }) => log.content.length));
   const read = new Map<string, Promise<RawSource>>();
   const disk = createNodeDisk({ signal });
   return Promise.all(
@@ -63,7 +60,7 @@ export async function readRawSource(
 ): Promise<RawSource> {
   const stream = parseStreamUri(uri);
   if (stream !== undefined) return readRawStream(context, uri, stream, signal, explored);
-  if (explored?.input?.isFile === false) return serialiseCachedLog(uri, explored);
+  if (explored?.input?.isFile === false) return { ...locate(uri), ...serialiseCache(explored) };
   const isMember = uri.scheme === 'file' && findEnclosingArchive(uri.fsPath) !== undefined;
   const bytes = await (isMember
     ? buffer(disk.read(uri.fsPath))
@@ -72,10 +69,10 @@ export async function readRawSource(
   if (found !== undefined)
     return readRawSearchResult(context, uri, { address: found, bytes }, signal);
   const span = parseRangeUri(uri)?.span;
-  if (span === undefined) return { uri, bytes, complete: true };
+  if (span === undefined) return { ...locate(uri), bytes, complete: true };
   const [from, to] = [span.from, span.to].map((usecs) => isoMicroseconds(usecs));
   return {
-    uri,
+    ...locate(uri),
     bytes,
     whole: false,
     complete: true,
@@ -84,13 +81,12 @@ export async function readRawSource(
   };
 }
 
-/** A cache has no one file to copy, so its events are written as JSON lines, which keep their streams. */
-function serialiseCachedLog(uri: vscode.Uri, cached: NamedLog): RawSource {
-  const lines = Array.from({ length: cached.log.length }, (_, row) => {
-    const record = { logStreamName: streamOfRow(cached, row), message: cached.log.eventText(row) };
-    return Buffer.from(`${JSON.stringify(record)}\n`);
-  });
-  return { uri, bytes: Buffer.concat(lines), complete: cached.input?.unread.length === 0 };
+function locate(uri: vscode.Uri): SourceLocation {
+  return {
+    address: uri.toString(),
+    baseName: baseName(uri),
+    path: isStoredFile(uri) ? uri.fsPath : null,
+  };
 }
 
 /** @param explored the stream as the explorer read it */
@@ -109,7 +105,7 @@ async function readRawStream(
   const arn = await arnOf(address, signal);
   const isToItsEnd = (range?.to ?? endOfTimeMs) === endOfTimeMs;
   return {
-    uri,
+    ...locate(uri),
     bytes: new TextEncoder().encode(text),
     stream,
     logGroup: logGroupNameOf(logGroup),
@@ -131,7 +127,7 @@ async function readRawSearchResult(
   const arn = await arnOf({ connection, logGroup, stream }, signal);
   const missing = (await legacyDocuments.read(uri))?.missing;
   return {
-    uri,
+    ...locate(uri),
     bytes,
     stream,
     logGroup: logGroupNameOf(logGroup),

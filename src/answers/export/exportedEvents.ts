@@ -4,7 +4,7 @@ import { spreadsheetHeader } from '../../log/export/spreadsheetHeader';
 import { formatNdjsonEvent } from '../../log/export/ndjson';
 import type { EventLocation } from '../../log/table/logPart';
 import { concatBytes } from '../../log/syntax/byteText';
-import { type NamedLog, type LogRow, streamOfRow } from '../../answers/input/namedLog';
+import { type NamedLog, type LogRow, streamOfRow } from '../input/namedLog';
 import type { SenderLookup } from '../../cluster/record/senderLookup';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { ClientRows } from '../../log/client/clientRows';
@@ -12,15 +12,8 @@ import { formatClientCsv } from '../../log/client/lines/clientCsv';
 import { findRemedyFromCause } from '../../log/client/failureCauses';
 import { withRemedy } from '../../log/client/lines/clientLine';
 import { formatClientJson } from '../../log/client/lines/clientJson';
-import { parseSearchUri } from '../addresses/legacyAddresses';
-import { parseStreamUri } from '../addresses/streamAddress';
-import type * as vscode from 'vscode';
-import { LogSet } from '../../answers/logSet/logSet';
-import { clusterFromLogGroup } from '../../sources/model/logGroup';
-import {
-  formatSpreadsheetClient,
-  SpreadsheetTable,
-} from '../../answers/explorerModel/spreadsheetTable';
+import { LogSet } from '../logSet/logSet';
+import { formatSpreadsheetClient, SpreadsheetTable } from '../explorerModel/spreadsheetTable';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { Steps } from '../../log/collections/slices';
 
@@ -45,10 +38,17 @@ interface ExportedClientRow {
   readonly file: string;
 }
 
+/** How an export names the origin of a log. */
+export interface ExportSource {
+  readonly file: string;
+  /** The cluster that the log was fetched from, which overrides any that its records name. */
+  readonly cluster?: string | undefined;
+}
+
 /** The events to export, in order. */
 export interface EventList<Row = LogRow> {
-  /** The URI of each log. */
-  readonly sources: readonly vscode.Uri[];
+  /** One for each log. */
+  readonly sources: readonly ExportSource[];
   readonly logs: readonly NamedLog[];
   readonly events: readonly Row[];
   /** Client lines name these by their addresses. */
@@ -157,23 +157,17 @@ export function exportOriginOf(
   const source = sources[number];
   const named = logs[number];
   if (source === undefined || named === undefined) return {};
-  const address = parseStreamUri(source) ?? parseSearchUri(source);
   const { table } = named.log;
   const { cluster, line, record }: EventLocation = named.locationOf?.(row) ?? {
     line: table.line(row) + 1,
   };
   return {
-    cluster: (address && clusterFromLogGroup(address.logGroup).name) ?? cluster ?? named.cluster,
+    cluster: source.cluster ?? cluster ?? named.cluster,
     stream: streamOfRow(named, row),
     source: {
-      file: exportFileName(source),
+      file: source.file,
       ...(line === undefined ? {} : { line }),
       ...(record === undefined ? {} : { record }),
     },
   };
-}
-
-/** How an export names a source. */
-export function exportFileName(source: vscode.Uri): string {
-  return source.scheme === 'file' ? source.fsPath : source.toString();
 }

@@ -1,11 +1,10 @@
 import * as l10n from '@vscode/l10n';
-import type * as vscode from 'vscode';
 import { type LoadedRules, defaultRules } from '../../cluster/findings/rules/rule';
-import { baseName } from '../addresses/tabName';
 import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
 import { inSlices, type Slicing } from '../../log/collections/slices';
 import { assessCompleteness, replayEvidence, renderEvidenceReport } from './evidenceRecord';
-import { isStoredFile, sha256 } from '../files/atomicFiles';
+import { sha256 } from '../../sources/files/sha256';
+import type { RawSource } from './rawSource';
 import {
   formatChecksums,
   countEvidenceEvents,
@@ -14,24 +13,13 @@ import {
   type EvidenceSource,
   type EvidenceManifest,
 } from './manifest';
-import { checkpointLogSet } from '../../answers/questions/checkpoint';
+import { checkpointLogSet } from '../questions/checkpoint';
 import { formatCheckpoint } from '../../cluster/checkpoints/checkpointFile';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { parseSearch } from '../../log/search/parseSearch';
 import { clockOfNow } from '../../log/search/searchTimes';
-import { LogSet } from '../../answers/logSet/logSet';
+import { LogSet } from '../logSet/logSet';
 import { msToUsecs } from '../../log/time/units';
-
-type SourceOrigin = Pick<
-  EvidenceSource,
-  'stream' | 'logGroup' | 'arn' | 'whole' | 'complete' | 'excerpt' | 'range' | 'missing'
->;
-
-/** A log's stored bytes and their origin. */
-export interface RawSource extends SourceOrigin {
-  readonly uri: vscode.Uri;
-  readonly bytes: Uint8Array;
-}
 
 export interface EvidenceRequest {
   readonly list: EventList;
@@ -90,11 +78,9 @@ export async function buildEvidenceFiles(
   const sources: EvidenceSource[] = [];
   const sourceByLog: EvidenceSource[] = [];
   for (const one of new Set(raw)) {
-    const { uri, bytes, ...known } = one;
+    const { baseName, path: _, bytes, ...known } = one;
     const logs = raw.flatMap((other, log) => (other === one ? log : []));
-    const name = baseName(uri)
-      .replace(/[^\w.-]+/g, '_')
-      .slice(0, 80);
+    const name = baseName.replace(/[^\w.-]+/g, '_').slice(0, 80);
     const named = list.logs[raw.indexOf(one)];
     const rows = logs.flatMap((log) =>
       Array.from({ length: list.logs[log]?.log.length ?? 0 }, (_, row) => ({ log, row })),
@@ -102,7 +88,6 @@ export async function buildEvidenceFiles(
     const source: EvidenceSource = {
       ...(await add(`source-${sources.length + 1}-${name}`, bytes)),
       ...countEvidenceEvents(list.logs, rows),
-      address: uri.toString(),
       ...known,
       ...assessCompleteness(record, logs, known),
       decodedFromTheseBytes: new TextDecoder().decode(bytes) === named?.log.text,
@@ -118,7 +103,7 @@ export async function buildEvidenceFiles(
   const table = await add(fileNames.table, await exportAs('csv', 0.5));
   const { rules = defaultRules, safety } = request;
   const period = parseSearch(search, clockOfNow(msToUsecs(nowMs))).time;
-  const paths = raw.map(({ uri }) => (isStoredFile(uri) ? uri.fsPath : null));
+  const paths = raw.map(({ path }) => path);
   const options = { ...rules, safety, period, paths, version };
   const report = Number.isFinite(record?.firstUsecs)
     ? await add(fileNames.report, await renderEvidenceReport(set, sourceByLog, options, run))

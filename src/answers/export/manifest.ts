@@ -1,6 +1,6 @@
-import type { NamedLog, LogRow } from '../../answers/input/namedLog';
+import type { NamedLog, LogRow } from '../input/namedLog';
 import { isoMicroseconds } from '../../log/time/moments';
-import { tallyEvents } from '../../answers/decoded/eventTally';
+import { tallyEvents } from '../decoded/eventTally';
 import { indentedJson } from '../../log/export/jsonText';
 
 export interface EventCounts {

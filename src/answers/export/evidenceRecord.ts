@@ -6,10 +6,10 @@ import { isoMicroseconds } from '../../log/time/moments';
 import type { UsecsRange } from '../../log/time/units';
 import type { EvidenceGap, EvidenceSource } from './manifest';
 import { formatHex } from '../../log/text/exactNumber';
-import { type AuditOptions, auditWithHsmList } from '../../answers/questions/audit';
-import { generateReportBytes, type ReportOptions } from '../../answers/questions/report';
+import { type AuditOptions, auditWithHsmList } from '../questions/audit';
+import { generateReportBytes, type ReportOptions } from '../questions/report';
 import type { StepRunner, Steps } from '../../log/collections/slices';
-import { type LogSet, listUnreadReasons } from '../../answers/logSet/logSet';
+import { type LogSet, listUnreadReasons } from '../logSet/logSet';
 
 type SourceFacts = Pick<EvidenceSource, 'complete' | 'excerpt' | 'range'>;
 
