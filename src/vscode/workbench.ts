@@ -209,10 +209,8 @@ function openLogDocuments(
       streams.get(source)?.notice ??
       (streams.get(source) ?? (await legacyDocuments.read(source)))?.missing,
   );
-  const tailLimit = new ConfigValue<number>('tail.maxEvents', 10_000);
   const explored: ExploredSources = {
     hold: async (request) => (await explorers()).hold(request),
-    tailLimit: () => Math.max(100, tailLimit.value),
   };
   const decoded = new DecodedDocuments(
     streams,

@@ -177,7 +177,7 @@ describe('what version 0.1.0 stored', () => {
     );
   });
 
-  it('still has all its commands, key bindings and settings', async () => {
+  it('still has its commands and key bindings, and all its settings but one', async () => {
     const { contributes } = (await activateExtension()).packageJSON as {
       contributes: {
         keybindings: { key: string; command: string }[];
@@ -191,7 +191,7 @@ describe('what version 0.1.0 stored', () => {
     ];
     assert.deepEqual(
       [...state.commands, ...state.keys, ...state.settings].filter((one) => !known.includes(one)),
-      [],
+      ['cloudhsm.tail.maxEvents'],
     );
   });
 

@@ -73,8 +73,6 @@ export interface HoldRequest {
 /** Supplies the logs that VS Code cannot open as documents. */
 export interface ExploredSources {
   readonly hold: (request: HoldRequest) => Promise<HeldLogs>;
-  /** The number of events that a tail shows. */
-  readonly tailLimit: () => number;
 }
 
 /** What a view holds, from a read until its release. */
@@ -373,12 +371,10 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     const key = uri.toString();
     const abort = new AbortController();
     const known = this.documents.get(key);
-    const newest = uri.scheme === tailScheme ? this.explored.tailLimit() : Infinity;
     const steps = buildDecodedView(
       {
         ...timelineOptionsOf(address, sinceMs, () => incidentSearch),
         logs,
-        newest,
         columns,
         maxCharacters,
       },
