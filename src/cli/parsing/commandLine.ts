@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import * as l10n from '@vscode/l10n';
-import { editDistance } from '../../log/text/editDistance';
+import { distance as editDistance } from 'fastest-levenshtein';
 import { quoted } from '../../log/text/printable';
 import { commonOptions, optionsOf } from '../options/commonOptions';
 import {

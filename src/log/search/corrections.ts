@@ -1,6 +1,6 @@
 /** What may have been meant by a term that matches nothing. */
+import { distance as editDistance } from 'fastest-levenshtein';
 import { opcodes } from '../reference/opcodes';
-import { editDistance } from '../text/editDistance';
 import { opcodeNames, wholeOpcodeName } from './opcodeInput';
 import { likelyField, searchFieldOf, type SearchField } from './searchFields';
 import { formatTerm } from './searchTerms';

@@ -1,8 +1,8 @@
 import * as l10n from '@vscode/l10n';
+import { distance as editDistance } from 'fastest-levenshtein';
 import { certificateOperations } from '../reference/certificateEvents';
 import { opcodeByCode, opcodes, opcodeDisagrees } from '../reference/opcodes';
 import type { TypedValue } from './searchTokens';
-import { editDistance } from '../text/editDistance';
 import { quoted } from '../text/printable';
 import { formatHex } from '../text/exactNumber';
 

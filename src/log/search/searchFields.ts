@@ -1,5 +1,5 @@
 import * as l10n from '@vscode/l10n';
-import { editDistance } from '../text/editDistance';
+import { distance as editDistance } from 'fastest-levenshtein';
 
 /** The search fields and their descriptions. */
 export const searchFields = {

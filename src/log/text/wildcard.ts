@@ -31,7 +31,7 @@ export function wildcardTest(parts: readonly string[]): TextTest {
 
 /**
  * Finds where a part first ends in [from, to), or -1, by Knuth-Morris-Pratt. `indexOf` can take the
- * product of the two lengths.
+ * product of the two lengths, which is many seconds for one line within the limits of a line and a search.
  */
 function createFinder(part: string): (text: string, from: number, to: number) => number {
   /** By the length matched so far, the length that still matches after a mismatch. */

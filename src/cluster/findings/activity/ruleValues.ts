@@ -1,9 +1,9 @@
 import * as l10n from '@vscode/l10n';
+import { distance as editDistance } from 'fastest-levenshtein';
 import { normaliseOpcode, opcodeNames } from '../../../log/search/opcodeInput';
 import { isGuessedName } from '../../../log/syntax/hsmId';
 import { userTypes } from '../../../log/reference/userTypes';
 import { parseTypedNumber, hsmTest, mayBeGuessedName } from '../../../log/search/valueMatching';
-import { editDistance } from '../../../log/text/editDistance';
 import { quoted } from '../../../log/text/printable';
 import { roleOfUserType } from '../../record/clusterState';
 import { documentedName } from '../../record/commands';
