@@ -13,6 +13,7 @@ import {
   type Search,
   type Term,
   decideTerms,
+  isFailedWord,
   mapLeaves,
   noSearch,
 } from '../../log/search/search';
@@ -77,7 +78,7 @@ export function planSearchAlarm(watched: WatchedSearch): AlarmPlan | string {
 function combineSearch({ stream, query: { filter, text, where } }: WatchedSearch): Search {
   const toSearch = (typed: string): Search => parseSearch(typed, clockOfNow(0));
   const typed = mapLeaves(where?.terms ?? [], (term) =>
-    term.wanted.kind === 'word' && term.wanted.word.toLowerCase() === 'failed'
+    isFailedWord(term.wanted)
       ? (toSearch(`${term.isNot ? '-' : ''}is:failed`).terms[0] ?? term)
       : term,
   );

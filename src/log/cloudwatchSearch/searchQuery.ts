@@ -5,6 +5,7 @@ import { findMatchingRows } from '../search/matchingRows';
 import {
   type Search,
   type TermCondition,
+  isFailedWord,
   isGroup,
   narrowSearch,
   type GroupCondition,
@@ -30,7 +31,7 @@ export interface SearchQuery {
   /** A search as it was typed. */
   readonly where?: Search;
   /**
-   * Whether the word `failed` in `where` is sent too. That misses a name which has the word in mixed case, so it is only
+   * Whether the word `failed` in `where` is sent too. That misses a failure which prints only its code, so it is only
    * for a search that is not taken for complete.
    */
   readonly sendsFailedWord?: boolean;
@@ -107,17 +108,11 @@ function termsOf(terms: readonly Term[] = [], sendsFailedWord = false): readonly
     ),
   ];
   const outcomes = first((wanted) => wanted.kind === 'is' && wanted.outcomes);
-  const hasFailedWord =
-    sendsFailedWord &&
-    conditions.some((wanted) => wanted.kind === 'word' && wanted.word.toLowerCase() === 'failed');
+  const hasFailedWord = sendsFailedWord && conditions.some(isFailedWord);
   return [
-    failureTerms(outcomes, opcodes),
+    failureTerms(hasFailedWord ? ['failure'] : outcomes, opcodes),
     ...printed.map((values) => values.map(patternTerm)),
     ...conditions.filter(isGroup).flatMap((group) => termsOfGroup(group, sendsFailedWord)),
-    // The word also matches names.
-    hasFailedWord
-      ? [...failureTerms(['failure'], opcodes), '"failed"', '"Failed"', '"FAILED"']
-      : [],
   ];
 }
 

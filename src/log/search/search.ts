@@ -116,6 +116,11 @@ export function isGroup(wanted: TermCondition): wanted is GroupCondition {
   return wanted.kind === 'all' || wanted.kind === 'any';
 }
 
+/** Whether a condition is the plain word `failed`, which in an audit log stands for the outcome. */
+export function isFailedWord(wanted: TermCondition): boolean {
+  return wanted.kind === 'word' && wanted.word.toLowerCase() === 'failed';
+}
+
 /** The terms that are no groups, at any depth. `isNot` takes the groups around each into account. */
 export function leavesOf(terms: readonly Term[], isNot = false): readonly Term[] {
   return terms.flatMap((term) =>

@@ -24,6 +24,7 @@ import {
 import {
   decideTerms,
   hasKind,
+  isFailedWord,
   isGroup,
   toConjunction,
   type LeafCondition,
@@ -105,6 +106,8 @@ function compileCondition(
   const { table, textOf, by } = log;
   switch (wanted.kind) {
     case 'word':
+      // A name that contains the word must not turn a success into a failure.
+      if (isFailedWord(wanted)) return ({ facts }) => facts.ended === OutcomeCode.failure;
       return wordTest(wanted.word, log, vocabulary);
     case 'text': {
       const isMatch = rawTextTest(wanted);

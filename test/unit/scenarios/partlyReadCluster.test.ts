@@ -136,10 +136,10 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
     });
   }
 
-  it('has CloudWatch search for the word failed, as an outcome and in names', async () => {
+  it('has CloudWatch search for the word failed as an outcome', async () => {
     const { overview } = await find('failed');
     assert.equal(overview.coverage.shown, 80);
-    const alternatives = '?"HSM Error" ?"response" ?"failed" ?"Failed" ?"FAILED"';
+    const alternatives = '?"HSM Error" ?"response"';
     assert.deepEqual([...sentPatterns()], [alternatives]);
   });
 

@@ -148,6 +148,24 @@ describe('a search in a log', () => {
   });
 });
 
+describe('the word failed', () => {
+  const text = [
+    loginText({ sequence: 0 }).replace('signer', 'failed_jobs'),
+    loginText({ sequence: 1, isFailed: true }),
+  ].join('');
+
+  it('finds the outcome, and not a user whose name has the word', () => {
+    for (const search of ['failed', 'FAILED', '(failed OR key:1)'])
+      assert.deepEqual(searchRows(text, search), [1], search);
+    assert.deepEqual(searchRows(text, '-failed'), [0]);
+  });
+
+  it('leaves that user to be found in other ways', () => {
+    for (const search of ['failed_jobs', 'user:*failed*', '"failed"'])
+      assert.deepEqual(searchRows(text, search), [0], search);
+  });
+});
+
 describe('key:*', () => {
   it('finds the events with any handle but 0, and needs no key list', () => {
     const handles = [
