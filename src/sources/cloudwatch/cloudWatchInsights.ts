@@ -1,6 +1,7 @@
 import type { QueryStatus, ResultField } from '@aws-sdk/client-cloudwatch-logs';
 import * as l10n from '@vscode/l10n';
 import { msToSeconds } from '../../log/time/units';
+import { HumanError } from '../humanError';
 import {
   type InsightsRecord,
   type InsightsSource,
@@ -67,10 +68,13 @@ export class CloudWatchInsights implements InsightsSource {
 
   async stop(id: string): Promise<void> {
     try {
-      await this.client.call({ operation: 'StopQuery' }, { queryId: id });
+      const { success } = await this.client.call({ operation: 'StopQuery' }, { queryId: id });
+      if (success !== false) return;
     } catch (error) {
-      if (!isQueryOver(error)) throw error;
+      if (isQueryOver(error)) return;
+      throw error;
     }
+    throw new HumanError(l10n.t('CloudWatch Logs gave no reason.'), 'retry', { nature: 'passing' });
   }
 
   async stored(logGroup: string, signal?: AbortSignal): Promise<StoredLogs | undefined> {

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { printable } from '../../log/text/printable';
 import { minuteMs } from '../../log/time/units';
 import type { Clock } from '../clock';
 import { type RetryListener, Retries } from '../retries';
@@ -23,7 +24,7 @@ const pauseGrowth = 1.4;
 /** Polling interval while waiting for a sign-in, in ms. */
 const loginPauseMs = 5000;
 const defaultLoginTimeoutMs = 15 * minuteMs;
-/** Attempts for a query that fails at the service. */
+/** Attempts to run a query that fails at the service, and to stop one. */
 const maxTries = 2;
 
 export interface RunContext {
@@ -50,7 +51,7 @@ export interface InsightsProgress {
 }
 
 /**
- * Runs a query and makes sure that it stops at the service, however the run ends. On abort, returns
+ * Runs a query and stops it at the service, however the run ends. On abort, returns
  * the rows so far and sets `unread`.
  * @throws HumanError if the query is invalid or fails
  */
@@ -77,7 +78,7 @@ export async function* runInsights(
       reason = tooMany(rows.length);
     }
   } catch (error) {
-    if (context.signal.aborted) reason = l10n.t('The query was stopped.');
+    if (context.signal.aborted) reason = run.stopWarning ?? l10n.t('The query was stopped.');
     else if (error instanceof QuerySyntaxError) throw rangeQuery.mapErrorToOriginal(error, range);
     else if (!(error instanceof OutsideRetentionError)) throw error;
   }
@@ -98,6 +99,8 @@ const emptyResult: Pick<ResultPage, 'rows' | 'state' | 'statistics'> = {
 class RunningQuery {
   /** The result so far. */
   found = emptyResult;
+  /** Set if the query could not be stopped. */
+  stopWarning: string | undefined;
   private readonly retries: Retries;
 
   constructor(
@@ -169,15 +172,14 @@ class RunningQuery {
     return { statistics, rows: rows.length, trouble };
   }
 
-  /**
-   * Ignores failures, which would hide the error that ended the run. The query ends by itself
-   * eventually.
-   */
-  private async stop(id: string): Promise<void> {
+  /** Does not throw a failure, which would hide the error that ended the run. */
+  private async stop(id: string, tries = 1): Promise<void> {
     try {
       await this.source.stop(id);
     } catch (error) {
       if (!(error instanceof HumanError)) throw error;
+      if (error.nature === 'passing' && tries < maxTries) await this.stop(id, tries + 1);
+      else this.stopWarning = notStopped(id, error);
     }
   }
 }
@@ -190,6 +192,14 @@ const activeStates: ReadonlySet<ResultPage['state']> = new Set(['scheduled', 'ru
  */
 function mayBeCutOff(rows: number): boolean {
   return rows > 0 && rows % rowsPerPage === 0;
+}
+
+function notStopped(id: string, { message }: HumanError): string {
+  return l10n.t(
+    'The query could not be stopped, so it may still run and be billed. Cancel it in the CloudWatch console, under Logs Insights. Its id is {0}. {1}',
+    printable(id, 256),
+    message,
+  );
 }
 
 function notFinished(): HumanError {

@@ -66,7 +66,10 @@ export interface InsightsSource {
   start(query: InsightsQuery, signal?: AbortSignal): Promise<string>;
   /** @param from the `next` of an earlier page */
   results(id: string, from?: string, signal?: AbortSignal): Promise<ResultPage>;
-  /** Does nothing if the query has already ended. */
+  /**
+   * Does nothing if the query has already ended.
+   * @throws HumanError if it may still be running
+   */
   stop(id: string): Promise<void>;
   /** Returns the size and retention of any log group, or undefined if it does not exist. */
   stored(logGroup: string, signal?: AbortSignal): Promise<StoredLogs | undefined>;

@@ -298,6 +298,44 @@ describe('Logs Insights of a CloudWatch source', () => {
     assert.equal(endpoint.queries.status(query, clock.nowMs()), 'Cancelled');
   });
 
+  for (const [kind, reason] of [
+    ['accessDenied', /logs:StopQuery/],
+    ['dropBeforeAnswer', /did not answer/],
+  ] as const) {
+    it(`warns that the query may still be billed if stopping it ends in ${kind}`, async () => {
+      await begin({ insights: { scheduledMs: 0, runningMs: 60_000 } });
+      endpoint.faults.add({ kind }, { operation: 'StopQuery' });
+      const stopping = new AbortController();
+      const { unread } = await run({}, stopping.signal, () => stopping.abort());
+      const [query = assert.fail()] = endpoint.queries.all;
+      const [{ reason: warning } = assert.fail()] = unread;
+      assert.match(warning, /^The query could not be stopped, so it may still run and be billed/);
+      assert.match(warning, reason);
+      assert.ok(warning.includes(query.id));
+    });
+  }
+
+  for (const [answers, reason] of [
+    [[false, true], /^The query was stopped/],
+    [[false, false], /^The query could not be stopped/],
+  ] as const) {
+    it(`asks again and reports the truth if StopQuery’s success is ${answers.join(', then ')}`, async () => {
+      await begin({ insights: { scheduledMs: 0, runningMs: 60_000 } });
+      const left = [...answers];
+      const open: typeof openLogsApi = async (...all) => ({
+        ...(await openWithoutRetries(endpoint, clock)(...all)),
+        StopQuery: () => Promise.resolve({ success: left.shift(), $metadata: {} }),
+      });
+      source = new CloudWatchSource(
+        { name: 'local', region: 'us-east-1', endpoint: endpoint.url },
+        { open },
+      );
+      const stopping = new AbortController();
+      const { unread } = await run({}, stopping.signal, () => stopping.abort());
+      assert.match(unread[0]?.reason ?? '', reason);
+    });
+  }
+
   it('fetches the event behind a row, and reports one that is gone', async () => {
     await begin();
     const { pointers, rows } = await run({ text: 'fields @message | limit 1' });
