@@ -2,29 +2,13 @@ import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { probeFile } from '../../answers/input/logOperands';
-import { columnTitle, eventColumns } from '../../log/export/decodedColumns';
-import { withoutColours } from '../../log/text/printable';
 import { findEnclosingArchive } from '../../sources/files/archives/archives';
 import { listEvidenceFiles } from '../../sources/files/evidenceFolder';
 import { HumanError } from '../../sources/humanError';
 import { type CliCommand, type CommandArgs, stringValues } from '../command';
 import type { Io } from '../io';
+import { beginsAnswer, beginsExport, hasTableHeader, readHead } from './outputHeads';
 import { repeatExport } from './repeatedExport';
-
-/** Recognises this program's own output, which would be taken for a client log if it quotes an error. */
-const outputStarts = [
-  /^From \d{4}-.* to \d{4}-/, // audit, state --compare
-  /^At \d{4}-.*: .*\busers?\b/, // state
-  /^(?:Events +\d|Failures of the client, in |No failure was found in )/, // summary, state
-  /^Time \(.{1,40}\) +(?:Outcome|Level) /, // decode
-  /^.*(?: Events +Commands|,events,commands(?:,label)?)\r?\n/, // count
-  /^\{"v":\d+,"(?:at|events|rows|version|user|key)":/,
-  /^table,\w+,\w+,/, // audit, life, state
-  /^Checked [\d,]+ events?\b/, // check
-];
-
-/** An export of `decode` is not read back if it has only client lines, yet may be their only copy. */
-const exportStart = /^(?:kind,time,|\{"v":\d+,"kind":)/;
 
 export interface EarlierOutput {
   /** The paths by which a folder or a pattern such as `*` makes the output file an input. */
@@ -121,18 +105,11 @@ async function isReplaceable(file: string, { name }: CliCommand, io: Io): Promis
   const role = await probeFile(file, io);
   if (role !== 'client-log' && role !== 'other') return false;
   if (io.identify?.(file)?.size === 0) return true;
-  const opened = await io.open(file);
-  await opened.close();
-  const head = withoutColours(new TextDecoder().decode(opened.head.subarray(0, 1024)));
-  if (exportStart.test(head)) return false;
-  if (outputStarts.some((start) => start.test(head))) return true;
+  const head = await readHead(file, io);
+  // An export of `decode` is not read back if it has only client lines, yet may be their only copy.
+  if (beginsExport(head)) return false;
+  if (beginsAnswer(head)) return true;
   // Once its columns are edited, an export is no longer recognised as a log.
   if (name === 'decode' && /\.(?:csv|ndjson|jsonl)$/i.test(file)) return hasTableHeader(head);
   return role === 'other';
-}
-
-function hasTableHeader(text: string): boolean {
-  const titles = eventColumns.map(columnTitle);
-  const firstCells = text.split('\n').map((line) => line.trim().split('  ')[0] ?? '');
-  return firstCells.some((cell) => titles.includes(cell) || /^Time \([^()]+\)$/.test(cell));
 }

@@ -9,6 +9,7 @@ import { type CliCommand, type CommandArgs, exitCodes } from '../command';
 import { findEarlierOutput } from './earlierOutput';
 import { type Io, printNote } from '../io';
 import { chooseFormatByName } from './outputFormat';
+import { assertKeepsRawLog } from './rawLogGuard';
 
 /**
  * Runs a command with `--output`. The output goes to an unlinked temporary file, and replaces the target only once it
@@ -32,6 +33,7 @@ export async function runWithOutputFile(
     assertWritable(file, io);
     const earlier = await findEarlierOutput(file, command, args, io);
     const { args: chosen, note } = chooseFormatByName(file, command, args, earlier.isExport);
+    await assertKeepsRawLog(file, command, chosen, io);
     if (note !== undefined) printNote(io, note);
     const code = await run(chosen, {
       ...plain,

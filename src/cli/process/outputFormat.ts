@@ -34,11 +34,10 @@ export function chooseFormatByName(
   const [usual] = formats;
   if (named === undefined || usual === undefined || args.values.format !== undefined)
     return { args };
-  const { columns, local, utc } = args.values;
-  const written = (columns ?? local ?? utc) === undefined && usual === 'raw' ? 'raw' : 'text';
   const keep = (advice: string): OutputChoice => {
-    const fact =
-      written === 'raw' ? '{0} is written as raw events.' : '{0} is written as plain text.';
+    const fact = writesRawEvents(command, args)
+      ? '{0} is written as raw events.'
+      : '{0} is written as plain text.';
     return { args, note: `${l10n.t(fact, file)} ${advice}` };
   };
   if (!formats.includes(named)) return keep(adviseOtherFormat(named, formats));
@@ -56,6 +55,13 @@ export function chooseFormatByName(
       ),
     );
   return { args: chosen };
+}
+
+/** Whether a command writes events to a file as CloudWatch has them. */
+export function writesRawEvents({ options }: CliCommand, { values }: CommandArgs): boolean {
+  const [usual] = Object.keys(options.format?.choices?.() ?? {});
+  const isTable = (values.columns ?? values.local ?? values.utc) !== undefined;
+  return (values.format ?? (isTable ? 'table' : usual)) === 'raw';
 }
 
 function adviseOtherFormat(named: string, formats: readonly string[]): string {
