@@ -124,7 +124,21 @@ function* buildLines(
 ): Steps<readonly HistoryLine[]> {
   const order = 'oldest';
   const folds = yield* EventFolds.build(facts, found, { order, alone: facts.locked });
-  return buildHistoryLines({ ...facts, folds, order, incidentMarks, columns: [], missing: [] });
+  const context = { ...facts, folds, order, incidentMarks, columns: [], missing: [] } as const;
+  return buildHistoryLines(context).map((one) => withShownNames(one, facts.record));
+}
+
+/** A history is pasted into tickets, so it hides the passwords that the explorer's rows show as names. */
+function withShownNames(one: HistoryLine, { hiddenNames }: ClusterRecord): HistoryLine {
+  const { line } = one;
+  if (line.kind !== 'event') return one;
+  const show = (parts: RichText): RichText =>
+    parts.map((part) =>
+      part.term?.startsWith('user:') === true && hiddenNames.hides(part.text)
+        ? { text: hiddenNames.show(part.text) }
+        : part,
+    );
+  return { ...one, line: { ...line, who: show(line.who), what: show(line.what) } };
 }
 
 function describeUnknown({ key, user }: SearchSubject): RichText {

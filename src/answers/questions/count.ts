@@ -72,15 +72,20 @@ export function* countEventsBy(
   const keyField = by.indexOf('key');
   const values: Value[] = [];
   const names = keyField < 0 ? undefined : yield* set.names();
+  const isName = by.map((field) => field === 'who' || field === 'user');
+  const hidden = senders.hideNames(isName.includes(true) ? yield* set.names() : undefined);
+  const show = (value: Value, field: number): string | null => {
+    if (value === undefined) return null;
+    return isName[field] ? hidden.show(String(value)) : String(value);
+  };
   const add = (period: number | undefined, isCopy: boolean, label?: string): void => {
     let group = groupIn(root, period);
     for (const value of values) group = groupIn(group, value);
     if (label !== undefined) group = groupIn(group, label);
     if (group.row === undefined) {
-      const texts = values.map((value) => (value === undefined ? null : String(value)));
       rows.push(
         (group.row = {
-          values: texts,
+          values: values.map(show),
           period: period ?? null,
           events: 0,
           commands: 0,

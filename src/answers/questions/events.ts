@@ -38,6 +38,7 @@ export function* listBriefEvents(
   const { length, logs, rows } = yield* set.timeline({ search, duplicates: 'drop' });
   const senders = yield* set.senders();
   const names = yield* set.names();
+  const hidden = senders.hideNames(names);
   const at = (index: number): BriefEvent => {
     const [log = 0, row = 0] = [logs[length - 1 - index], rows[length - 1 - index]];
     const { table } = senders.logAt(log);
@@ -46,15 +47,16 @@ export function* listBriefEvents(
     const original = senders.originalOf(log, row);
     const time = table.timeUsecs(row);
     const labels = keys.map((key) => names?.label(key, time) ?? '');
+    const user = table.targetUser(row) ?? table.user(row);
     return {
       event: searchTextForEvent(set, toEventRef(log, row)),
       time: Number.isNaN(time) ? null : (isoMicroseconds(time) ?? null),
       opcode: table.opcode(row) ?? null,
       success: ended === OutcomeCode.unknown ? null : ended === OutcomeCode.success,
       response: ended === OutcomeCode.failure ? table.facts(row)?.responseText : undefined,
-      by: name,
+      by: name && hidden.show(name),
       sure,
-      user: table.targetUser(row) ?? table.user(row),
+      user: user && hidden.show(user),
       keys: keys.length > 0 ? keys.map(String) : undefined,
       labels: labels.some((label) => label !== '') ? labels : undefined,
       copyOf: original === undefined ? undefined : searchTextForEvent(set, original),

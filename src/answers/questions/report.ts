@@ -72,7 +72,7 @@ export async function* generateReport(
         rebootCounter: log.table.rebootCounter(row) ?? null,
         sequence: log.table.sequence(row) ?? null,
         ...where,
-        text: named.log.eventText(row),
+        text: record.hiddenNames.showInEvent(named.log.eventText(row)),
       });
       yield;
     }

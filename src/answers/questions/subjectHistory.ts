@@ -185,13 +185,14 @@ function eventRow(record: ClusterRecord, { event, timeUsecs, hsms }: HistoryEven
   const row = rowOf(event);
   const [ended, by] = [table.outcome(row), record.senderOf(event)];
   const keys = readPrintedKeys(table, row);
+  const show = (name?: string) => (name === undefined ? null : record.hiddenNames.show(name));
   return {
     time: Number.isNaN(timeUsecs) ? null : timeUsecs,
     opcode: table.opcode(row) ?? null,
     success: ended === OutcomeCode.unknown ? null : ended === OutcomeCode.success,
-    by: by.name ?? null,
+    by: show(by.name),
     sure: by.sure,
-    user: table.targetUser(row) ?? table.user(row) ?? null,
+    user: show(table.targetUser(row) ?? table.user(row)),
     keys: keys.map(String),
     labels: keys.map((key) => record.names.label(key, timeUsecs) ?? ''),
     on: hsms,

@@ -11,6 +11,8 @@ import type { FileResult } from '../input/fileTally';
 import type { InputNotes } from '../input/inputNotes';
 import { DistinctEvents, rowsWithout, logIdentityOf } from '../../log/ordering/distinctEvents';
 import type { LogFile } from '../input/logFile';
+import { HiddenNames } from '../../log/table/hiddenNames';
+import { userKey } from '../../log/table/sender';
 
 export interface FileSummary {
   readonly read: FileResult;
@@ -37,28 +39,6 @@ interface CountedKind {
   readonly lacksResult: boolean;
 }
 
-/**
- * Counts the events of files as they are read, without keeping them.
- * @param onBatch receives every batch, and is the only one to receive client lines
- */
-export async function summariseFiles(
-  files: readonly LogFile[],
-  notes: InputNotes,
-  onBatch: (file: LogFile, batch: Batch) => void,
-): Promise<LogSummary> {
-  const summary = new LogSummary();
-  for (const file of files) {
-    const counted = summary.begin(notes.begin(file.name));
-    await notes.readAll(file, (batch) => {
-      onBatch(file, batch);
-      if (batch.client === undefined) summary.add(counted, batch);
-    });
-    if (notes.isSkipped(file.name)) summary.files.pop();
-  }
-  notes.reportDuplicates(summary.repeats);
-  return summary;
-}
-
 /** Counts events from the columns. Only response texts are decoded, once per code. */
 export class LogSummary {
   readonly files: FileSummary[] = [];
@@ -73,9 +53,12 @@ export class LogSummary {
   lastUsecs = NaN;
   readonly streams = new Map<string | undefined, EventCounter>();
   readonly opcodes = new Map<string | undefined, EventCounter>();
-  readonly users = new Map<string, EventCounter>();
   /** By code and text: `163: RET_USER_LOGIN_FAILURE`. */
   readonly responses = new Map<string, EventCounter>();
+  /** By the name as it is printed. */
+  private readonly printedUsers = new Map<string, EventCounter>();
+  /** The `userKey` of each name that has a command that did not fail. */
+  private readonly accepted = new Set<string>();
   private readonly distinct = new DistinctEvents();
   private readonly kinds = new WeakMap<Shape, CountedKind>();
   private readonly responseTexts = new Map<number, string>();
@@ -83,6 +66,46 @@ export class LogSummary {
   /** The number of events that occur again, and are counted once. */
   get repeats(): number {
     return this.distinct.repeats;
+  }
+
+  /** By the name as it is shown. See `HiddenNames`. */
+  get users(): ReadonlyMap<string, EventCounter> {
+    const { printedUsers, accepted } = this;
+    const hidden = new HiddenNames(
+      () => printedUsers.keys(),
+      (name) => accepted.has(userKey(name)),
+    );
+    const users = new Map<string, EventCounter>();
+    for (const [name, { events, failures }] of printedUsers)
+      increase(counterFor(users, hidden.show(name)), events, failures);
+    return users;
+  }
+
+  /**
+   * Counts the events of files as they are read, without keeping them.
+   * @param onBatch receives every batch, and is the only one to receive client lines
+   */
+  async read(
+    files: readonly LogFile[],
+    notes: InputNotes,
+    onBatch: (file: LogFile, batch: Batch) => void,
+  ): Promise<void> {
+    for (const file of files) {
+      const counted = this.begin(notes.begin(file.name));
+      await notes.readAll(file, (batch) => {
+        onBatch(file, batch);
+        if (batch.client === undefined) this.add(counted, batch);
+      });
+      if (notes.isSkipped(file.name)) this.files.pop();
+    }
+    notes.reportDuplicates(this.repeats);
+  }
+
+  /** Learns which users are real from events that need not be counted. */
+  learnUsers({ table }: EventBatch): void {
+    for (const { piece, rows } of table.parts())
+      for (const { number, events, failures } of tallyOf(piece, rows).names)
+        if (failures < events) this.accepted.add(userKey(piece.vocabulary.name(number) ?? ''));
   }
 
   begin(read: FileResult): FileSummary {
@@ -152,7 +175,9 @@ export class LogSummary {
     }
     if (hasCertificates) this.addCertificates(batch, firstRow, firstRow + rows);
     for (const { number, events, failures } of names) {
-      increase(counterFor(this.users, piece.vocabulary.name(number) ?? ''), events, failures);
+      const name = piece.vocabulary.name(number) ?? '';
+      increase(counterFor(this.printedUsers, name), events, failures);
+      if (failures < events) this.accepted.add(userKey(name));
     }
   }
 

@@ -18,6 +18,7 @@ import { periodOptions, resolveAndPrintPeriod } from '../input/periodOptions';
 import { needsLabels, noSearch, limitToPeriod } from '../../log/search/search';
 import { joinListings } from '../input/listings';
 import { withLogEnd } from '../../log/search/noMatchExplainer';
+import { explainHiddenNames, hasStandIn } from '../../log/table/hiddenNames';
 
 const fields = (): Readonly<Record<CountField, string>> => ({
   who: l10n.t('who sent the command, recorded or inferred'),
@@ -95,6 +96,7 @@ export const countCommand: CliCommand = {
           io,
           format === 'csv' ? renderCountCsv(counted) : renderCountTable(counted, io),
         );
+      if (rows.some(({ values }) => hasStandIn(values.join()))) printNote(io, explainHiddenNames());
       if (search !== undefined && problems.events > 0) diagnoseWhere(set, where, io);
       else if (rows.length === 0 && problems.events > 0)
         printNote(io, withLogEnd(l10n.t('No event matches.'), time, set.times.lastUsecs));

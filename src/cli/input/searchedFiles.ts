@@ -25,6 +25,8 @@ export class SearchedFiles {
   readonly files: readonly LogFile[];
   /** Whether any event or client line was found. */
   hasFound = false;
+  /** Receives the events before they are filtered. */
+  onEvents: ((batch: EventBatch) => void) | undefined;
   /** The files that have not been read to their ends. */
   private readonly unfinished: Set<LogFile>;
   private readonly times = new BatchTimes();
@@ -53,6 +55,7 @@ export class SearchedFiles {
     try {
       for await (const batch of file.batches()) {
         if (!this.hasFound) this.times.add(batch);
+        if (batch.client === undefined) this.onEvents?.(batch);
         const selected = this.select(batch, file, first);
         this.hasFound ||= selected.length > 0;
         this.diagnosis.observe(batch, file, first, selected.length);

@@ -5,6 +5,7 @@ import { collectInputFaults } from '../../answers/questions/audit';
 import { findEventFaults } from '../../cluster/findings/activity/eventFaults';
 import { formatFaults } from '../../cluster/findings/detect/faultWording';
 import { countMissingEvents } from '../../cluster/record/tables/hsms';
+import { distinct } from '../../cluster/series';
 import type { Search } from '../../log/search/search';
 import { atOnce, type Steps } from '../../log/collections/slices';
 import { isoMicroseconds } from '../../log/time/moments';
@@ -15,6 +16,7 @@ import type { LogSnapshot, ServedLogs } from './servedLogs';
 import { withLogEnd, formatDiagnosis } from '../../log/search/noMatchExplainer';
 import { diagnoseLogs } from '../../answers/questions/diagnosis';
 import { diagnoseWithoutEvents } from '../../log/search/searchDiagnosis';
+import { explainHiddenNames, hasStandIn } from '../../log/table/hiddenNames';
 
 export interface ToolQuestion extends LogSnapshot {
   readonly search: Search | undefined;
@@ -30,6 +32,14 @@ export function assertTimed({ times }: LogSet): void {
   );
 }
 
+/** @throws HumanError if a name or a search has a stand-in, which no event has, since the answer would be empty */
+export function assertNoStandIn(text = ''): void {
+  if (!hasStandIn(text)) return;
+  throw new HumanError(
+    l10n.t('A hidden name cannot be searched for. Search for failed events at its time instead.'),
+  );
+}
+
 /**
  * Puts a question to the logs as they are now, and adds what the answer covers.
  * @throws HumanError with the correction if the search is not understood
@@ -40,6 +50,7 @@ export function askLogs(
   find: (question: ToolQuestion) => ToolResult | Promise<ToolResult>,
 ): Promise<ToolAnswer> {
   return logs.read(async (snapshot) => {
+    assertNoStandIn(where);
     const { set } = snapshot;
     const { search: parsed, conflict } = logs.periodOf({ where }, set);
     const search = parsed && atOnce(set.withLabels(parsed));
@@ -60,7 +71,7 @@ export function askLogs(
       search && sentence !== '' ? [withLogEnd(sentence, search.time, set.times.lastUsecs)] : [];
     const { lists, notes = [] } = await find({ ...snapshot, search });
     const { covers, notes: onInput } = atOnce(coverageOf(snapshot));
-    return { covers, lists, notes: [why, search?.notes ?? [], notes, onInput].flat() };
+    return { covers, lists, notes: distinct([why, search?.notes ?? [], notes, onInput].flat()) };
   });
 }
 
@@ -77,6 +88,7 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
     faults.length > 0 && l10n.t('The logs were read only in part: {0}.', formatFaults(faults)),
     record?.gaps.some(({ isBeginning }) => isBeginning) &&
       l10n.t('The logs begin after the cluster was created, so earlier events are not covered.'),
+    record?.hiddenNames.isEmpty === false && explainHiddenNames(),
     !client.isEmpty && l10n.t('Lines of client logs are only in the answer of overview.'),
   ];
   const isCounted =

@@ -21,7 +21,7 @@ import { formatMoment } from '../terminal/moments';
 import { HumanError } from '../../sources/humanError';
 import { countRowMembers } from '../count/countFormats';
 import { type ToolAnswer, listsOf } from './pages';
-import { askLogs, assertTimed } from './question';
+import { askLogs, assertNoStandIn, assertTimed } from './question';
 import type { ServedLogs } from './servedLogs';
 import { verdictLists, verdictNotes, verdictParts } from './verdictLists';
 
@@ -190,6 +190,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         if ((key === undefined) === (user === undefined))
           throw new HumanError(l10n.t('Specify either a key, such as 262177, or a user.'));
         assertTimed(set);
+        assertNoStandIn(user);
         const subject = key === undefined ? { user: user ?? '' } : parseKeySubject(String(key));
         const { lives, events, gaps, note, isUnknownLabel } = atOnce(
           buildSubjectHistory(set, subject, period),

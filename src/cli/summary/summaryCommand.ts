@@ -2,12 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { stringValue, type CliCommand, exitCodes } from '../command';
 import { InputProblems } from '../input/inputProblems';
 import { exitCodeOption, matchExitCode, formatOption } from '../options/inputOptions';
-import { writeAll } from '../io';
+import { printNote, writeAll } from '../io';
 import { localOption } from '../terminal/localTime';
 import { trackReading } from '../terminal/progress';
 import { SearchedFiles } from '../input/searchedFiles';
 import { whereOption } from '../options/whereOption';
-import { summariseFiles } from '../../answers/questions/summary';
+import { LogSummary } from '../../answers/questions/summary';
 import { renderSummaryJson, renderSummaryText } from './summaryText';
 import { ClientReport } from '../client/clientReport';
 import { loneListingsText, noteLoneListings } from '../client/loneListings';
@@ -19,6 +19,7 @@ import {
   validateReading,
 } from '../input/readCluster';
 import { periodOptions } from '../input/periodOptions';
+import { explainHiddenNames, hasStandIn } from '../../log/table/hiddenNames';
 
 export const summaryCommand: CliCommand = {
   name: 'summary',
@@ -52,7 +53,9 @@ export const summaryCommand: CliCommand = {
     const logs = (where ?? named).files;
     const progress = await trackReading(io, logs);
     const client = new ClientReport();
-    const counted = await summariseFiles(logs, problems, ({ name }, batch) => {
+    const counted = new LogSummary();
+    if (where !== undefined) where.onEvents = (batch) => counted.learnUsers(batch);
+    await counted.read(logs, problems, ({ name }, batch) => {
       progress(batch);
       if (batch.client !== undefined) client.add(name, batch);
     });
@@ -65,6 +68,7 @@ export const summaryCommand: CliCommand = {
         ? [loneListingsText(loneListings, client, io, isLocal)]
         : renderSummaryText(counted, client, io, isLocal);
     await writeAll(io, isJson ? renderSummaryJson(counted, client) : text);
+    if ([...counted.users.keys()].some(hasStandIn)) printNote(io, explainHiddenNames());
     await where?.finish();
     problems.reportIrregularities();
     problems.end(true);

@@ -141,8 +141,7 @@ export class AuditLinks {
       const event =
         this.refused[findNearestTime(this.refusedTimes, timeMs - aheadMs, loginToleranceMs) ?? -1]
           ?.event;
-      const user =
-        event === undefined ? undefined : (this.record.tableOf(event).user(rowOf(event)) ?? '');
+      const user = event === undefined ? undefined : (this.showUser(event) ?? '');
       const known = byUser.get(user);
       if (known === undefined) byUser.set(user, { count: 1, line, event });
       else known.count++;
@@ -155,6 +154,11 @@ export class AuditLinks {
     }));
   }
 
+  private showUser(event: EventRef): string | undefined {
+    const name = this.record.tableOf(event).user(rowOf(event));
+    return name && this.record.hiddenNames.show(name);
+  }
+
   private loginSentence(count: number, event: EventRef | undefined): string {
     const log = event === undefined ? undefined : this.record.logs[logOf(event)];
     if (event === undefined || log === undefined) {
@@ -165,7 +169,7 @@ export class AuditLinks {
     }
     const row = rowOf(event);
     const facts = [
-      log.table.user(row) ?? '?',
+      this.showUser(event) ?? '?',
       formatUtcSeconds(usecsToMs(log.table.timeUsecs(row))),
       hsmOfRow(log, row),
       log.table.facts(row)?.responseText ?? '?',

@@ -31,6 +31,7 @@ import { flatMapInSteps } from '../series';
 import { rankFindings, type Verdict, type VerdictScope, type VerdictEnd } from './verdict';
 import { DescribedFinding } from './wording/describedFinding';
 import { noteFormerIncidents } from './wording/formerIncidents';
+import { noteHiddenNames } from './wording/hiddenNameNote';
 import { groupBy } from '../../log/collections/maps';
 
 /**
@@ -125,7 +126,11 @@ export function* buildVerdict(
     openFaults: new Set(grouped.findings.filter(isOpen).flatMap(({ fault }) => fault ?? [])),
     rulesWithoutInput: given.rules.filter((rule) => !hasInput(rule)),
     routine: [...listRoutines(context), ...observed.flatMap((one) => one.routine?.(context) ?? [])],
-    notes: [...notes, ...noteFormerIncidents({ ...order, context, notTested }, reviewed)],
+    notes: [
+      ...notes,
+      ...noteFormerIncidents({ ...order, context, notTested }, reviewed),
+      ...noteHiddenNames(order.incidents, facts),
+    ],
     warnings: [...mixed, ...limits.warnings],
     ...{ facts, history: context.history, context },
   };

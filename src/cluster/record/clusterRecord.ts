@@ -34,6 +34,7 @@ import type { ExactNumber } from '../../log/text/exactNumber';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
 import { hsmOfRow } from './replay/bootEvents';
+import { HiddenNames } from '../../log/table/hiddenNames';
 
 /** The boot is undefined if the log mixes several HSMs. */
 type RecordLogReader = BootReader<ReplayBoot | undefined>;
@@ -59,6 +60,7 @@ export class ClusterRecord {
   readonly lastUsecs: number = -Infinity;
   private cachedNames: ClusterNames | undefined;
   private cachedBlind: BlindStretches | undefined;
+  private cachedHiddenNames: HiddenNames | undefined;
 
   /**
    * Replays all events synchronously.
@@ -213,6 +215,20 @@ export class ClusterRecord {
   /** The one spelling that the record uses for a user name, given in any case. */
   userName(name: string): string {
     return this.tables.names.canonical(name);
+  }
+
+  /** The user names that answers for others hide. */
+  get hiddenNames(): HiddenNames {
+    return (this.cachedHiddenNames ??= ClusterRecord.hideNames([this], this.names));
+  }
+
+  /** Hides names in several clusters. A user is real if a command with its name has succeeded, or if a listing has it. */
+  static hideNames(records: readonly ClusterRecord[], listed?: ClusterNames): HiddenNames {
+    const all = records.map(({ tables }) => tables.names);
+    return new HiddenNames(
+      () => all.flatMap((names) => names.list()),
+      (name) => all.some((names) => names.isAccepted(name)) || listed?.isListedUser(name) === true,
+    );
   }
 
   /** The user who had an id on the HSM of an event, at its time. */

@@ -3,6 +3,8 @@ import type { Steps } from '../../log/collections/slices';
 import type { CommandSender } from './senders';
 import { ClusterRecord } from './clusterRecord';
 import { logOf, toEventRef, rowOf, type EventRef, type RecordLog } from './recordLog';
+import type { HiddenNames } from '../../log/table/hiddenNames';
+import type { ClusterNames } from './names/clusterNames';
 
 /** The record of one cluster. */
 interface ClusterPart {
@@ -62,6 +64,14 @@ export class ClusterRecords {
   /** The one spelling of a user name, given in any case, in all of the clusters. */
   userName(name: string): string {
     return this.parts.reduce((spelled, { record }) => record.userName(spelled), name);
+  }
+
+  /** See `ClusterRecord.hideNames`. */
+  hideNames(listed: ClusterNames | undefined): HiddenNames {
+    return ClusterRecord.hideNames(
+      this.parts.map(({ record }) => record),
+      listed,
+    );
   }
 
   /** See `ClusterRecord.originalOf`. */

@@ -60,7 +60,7 @@ export function* countLogins({ facts, history }: Verdict): Steps<readonly LoginC
     getOrAdd(names, user, () => {
       const claimed = facts.record.tableOf(event).userType(rowOf(event));
       const role = userRole(facts, user, time) ?? roleOfUserType(claimed);
-      return { user, role, logins: 0, refused: 0, last: null };
+      return { user: facts.record.hiddenNames.show(user), role, logins: 0, refused: 0, last: null };
     });
   for (const [user, own] of history.logins) {
     const logins = own.countBetween(facts.fromUsecs, Infinity);

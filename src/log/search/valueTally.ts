@@ -4,6 +4,7 @@ import { OutcomeCode } from '../event/outcome';
 import { tallyOf } from '../table/pieceTally';
 import type { KnownValue } from './suggestions';
 import type { SearchedLog } from './termPredicates';
+import { looksLikePassword } from '../text/passwordShape';
 
 /** Counts the values that logs print, for spelling corrections. */
 export class ValueTally {
@@ -24,7 +25,11 @@ export class ValueTally {
     for (const { piece, rows } of table.parts()) {
       const { kinds, names, boots } = tallyOf(piece, rows);
       const { vocabulary } = piece;
-      for (const { number, events } of names) add('user', vocabulary.name(number), events);
+      for (const { number, events, failures } of names) {
+        const user = vocabulary.name(number);
+        // A correction must not complete a password that was typed as a name.
+        if (failures < events || !looksLikePassword(user ?? '')) add('user', user, events);
+      }
       for (const { number, events } of boots) {
         add('hsm', vocabulary.boot(number)?.stream ?? name, events);
       }

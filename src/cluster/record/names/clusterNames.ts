@@ -200,6 +200,10 @@ export class ClusterNames {
     return sortNearestLast(own, timeUsecs).at(-1);
   }
 
+  isListedUser(name: string): boolean {
+    return this.listedUsers.has(userKey(name));
+  }
+
   /** The users of the record that have had a name, in any case. Empty without listings. */
   usersNamed(name: string): readonly UserEntry[] {
     return this.usersByName.get(userKey(name)) ?? [];

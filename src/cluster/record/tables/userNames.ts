@@ -44,6 +44,15 @@ export class UserNames {
     this.respelled++;
   }
 
+  /** Every name, in the order of its first event. */
+  list(): readonly string[] {
+    return Array.from(this.spellings.values(), ({ name }) => name);
+  }
+
+  isAccepted(name: string): boolean {
+    return this.spellings.get(userKey(name))?.isAccepted === true;
+  }
+
   /** The spelling of a name in any case. An unknown name is returned as it is. */
   canonical(name: string): string {
     return this.spellings.get(userKey(name))?.name ?? name;

@@ -57,7 +57,7 @@ function incidentTable({ verdict, citations }: TableFacts): ReportTable {
           why,
           innocent,
           advice,
-          users,
+          users: users.map((name) => verdict.facts.record.hiddenNames.show(name)),
           keys,
           hsms,
         },
@@ -96,7 +96,10 @@ function reviewTable({ verdict: { rules, incidents } }: TableFacts): ReportTable
 /** How many gaps of a finding are listed. Further ones are only counted. */
 const maxGaps = 5;
 
-function findingTable({ citations }: TableFacts, found: readonly DescribedFinding[]): ReportTable {
+function findingTable(
+  { verdict, citations }: TableFacts,
+  found: readonly DescribedFinding[],
+): ReportTable {
   return {
     name: 'findings',
     columns: {
@@ -130,7 +133,7 @@ function findingTable({ citations }: TableFacts, found: readonly DescribedFindin
           sentence,
           why,
           sure,
-          users,
+          users: users.map((name) => verdict.facts.record.hiddenNames.show(name)),
           keys,
           hsms,
         },

@@ -18,6 +18,7 @@ import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { auditLog, auditText, loginOf } from '../../../extension/auditTexts';
 import { Assistant, revisions, type Row } from '../../../fixtures/assistant';
 import { hostileLog, hostileTexts } from '../../../fixtures/hostileTexts';
+import { namesLog, typedPassword, passwordParts } from '../../../fixtures/passwordsAsNames';
 import { secret } from '../../../fixtures/typedPasswords';
 import {
   temporaryFolder,
@@ -369,6 +370,34 @@ describe('the MCP server', () => {
       visit([untrusted.notes, await assistant.lists(name, input)]);
     }
     assert.ok(seen.size >= hostileTexts.length - 2, [...seen].join());
+  });
+
+  it('hides a password that was typed as a user name in every answer, and says why @slow', async () => {
+    const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': namesLog })]);
+    for (const [name, input] of [
+      ['overview', {}],
+      ['findings', {}],
+      ['events', { where: 'failed' }],
+      ['events', { where: `user:${typedPassword.slice(0, 6)}` }],
+      ['count', { by: ['who', 'user'] }],
+      ['history', { user: 'admin' }],
+      ['state', {}],
+    ] as const) {
+      const { notes } = (await assistant.page(name, input)).untrusted;
+      const lists = await assistant.lists(name, input);
+      assert.doesNotMatch(JSON.stringify([notes, lists]), passwordParts, name);
+      assert.equal(notes.filter((note) => note.includes('Change that password')).length, 1);
+    }
+  });
+
+  it('refuses to search for a hidden name, which would find nothing', async () => {
+    const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': namesLog })]);
+    const name = '<hidden name 1>';
+    assert.match(await assistant.error('history', { user: name }), /cannot be searched for/);
+    assert.match(
+      await assistant.error('events', { where: `user:"${name}"` }),
+      /cannot be searched/,
+    );
   });
 
   it('explains the failures of client logs and pasted lines, without their passwords', async () => {

@@ -167,13 +167,13 @@ describe('the summary of logs', () => {
     assert.match(stderr, /none is a response\. Failures among them are not counted/);
   });
 
-  it('lists more users than a function call can take as arguments @slow', () => {
+  it('lists more rows than a function call can take as arguments @slow', () => {
     const summary = new LogSummary();
     for (let user = 0; user < 150_000; user++)
-      summary.users.set(`u${user}`, { events: 1, failures: 0 });
+      summary.opcodes.set(`OP${user}`, { events: 1, failures: 0 });
     assert.match(
       [...renderSummaryText(summary, new ClientReport(), {}, false)].at(-1) ?? '',
-      /"u149999"\n$/,
+      / OP149999\n$/,
     );
   });
 

@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
+import { hasStandIn } from '../../../../log/table/hiddenNames';
 import { capitalised } from '../../../../log/text/printable';
 import { formatInteger } from '../../../../log/text/quantities';
 import type { Change } from '../../../record/tables/presence';
@@ -65,9 +66,21 @@ export function formatSeriesAmount(
   return facts.unread.atLeast(amount, from, to);
 }
 
+function listShownNames(rows: readonly Refusal[], { record }: RecordFacts): readonly string[] {
+  return distinct(rows.map(({ user }) => user)).map((user) => record.hiddenNames.show(user));
+}
+
+/** A finding may be read without the notes of its audit, as an alert or a row of JSON. */
+function adviseOnHidden(shownNames: readonly string[]): string | false {
+  return (
+    shownNames.some(hasStandIn) &&
+    l10n.t('A name is hidden because it looks like a password. Change that password.')
+  );
+}
+
 function describeRefusals(rows: readonly Refusal[], context: AuditContext): Wording {
   const { facts } = context;
-  const users = distinct(rows.map(({ user }) => user));
+  const users = listShownNames(rows, facts);
   const times = formatSeriesAmount(formatTimes(rows.length), rows, context);
   const amount =
     rows.length === 1 ? times : l10n.t('{0} in {1}', times, formatLength(lengthOf(rows)));
@@ -76,7 +89,8 @@ function describeRefusals(rows: readonly Refusal[], context: AuditContext): Word
     users.length === 1 ? l10n.t('was refused {0}', amount) : l10n.t('were refused {0}', amount),
   );
   const clause = appendCauses(wording.headline, rows);
-  return { ...wording, sentence: `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.` };
+  const sentence = `${distinct([clause, formatRefusers(rows, facts)]).join(', ')}.`;
+  return { ...wording, sentence: joinSentences(sentence, adviseOnHidden(users)) };
 }
 
 /** @param series all refusals around the login, which another finding may count */
@@ -143,14 +157,15 @@ export function describeSeries(rows: readonly Refusal[], context: AuditContext):
 }
 
 export function describeSpray(rows: readonly Refusal[], context: AuditContext): Wording {
-  const names = distinct(rows.map(({ user }) => user));
+  const names = listShownNames(rows, context.facts);
   if (names.length === 1) return describeSeries(rows, context);
   const headline = l10n.t(
     '{0} user names were refused in {1}',
     capitalised(formatSeriesAmount(formatInteger(names.length), rows, context)),
     formatLength(lengthOf(rows)),
   );
-  return { headline, sentence: `${headline}: ${formatNames(names)}.` };
+  const sentence = joinSentences(`${headline}: ${formatNames(names)}.`, adviseOnHidden(names));
+  return { headline, sentence };
 }
 
 /** Returns a sentence if all refusals are of one account that had been deleted or never existed. */
