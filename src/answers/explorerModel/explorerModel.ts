@@ -1,3 +1,4 @@
+import { withRepeats } from '../../log/ordering/unnumberedRepeats';
 import { defaultRules, type RuleSet } from '../../cluster/findings/rules/rule';
 import { inBatches } from '../../log/collections/batches';
 import { timeTerms } from '../../log/search/searchText';
@@ -195,10 +196,11 @@ export class ExplorerModel {
    * @param isRewritten whether rows loaded earlier have changed
    */
   *setLogs(
-    logs: readonly ExploredLog[],
+    given: readonly ExploredLog[],
     isRewritten = false,
     { clients = [], hsms }: ClientInput = {},
   ): Steps<Overview> {
+    const logs = yield* withRepeats(given);
     const before = this.facts.clients;
     const clientRows = before.rows.hasLogs(clients)
       ? before.rows

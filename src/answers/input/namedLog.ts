@@ -126,6 +126,7 @@ export function toRecordLog(log: NamedLog, number: number): RecordLog {
   const [cluster = log.cluster] = log.clusters ?? [];
   return {
     table: log.log.table,
+    log: log.log,
     name: logName(log) ?? `#${number}`,
     fileName: log.input?.isFile === false ? undefined : log.fileName,
     isFetched: log.name !== undefined && isFromLogGroup(log),

@@ -1,5 +1,11 @@
-import { DistinctEvents, rowsWithout, logIdentityOf } from '../../log/ordering/distinctEvents';
+import {
+  DistinctEvents,
+  joinRepeats,
+  rowsWithout,
+  logIdentityOf,
+} from '../../log/ordering/distinctEvents';
 import { compareTies, orderByTime, tieKeyOf, type TieKey } from '../../log/ordering/orderByTime';
+import { findUnnumberedRepeats } from '../../log/ordering/unnumberedRepeats';
 import { FormerNames } from '../../log/search/formerNames';
 import { findMatchesInSteps } from '../../log/search/matchingRows';
 import type { Search } from '../../log/search/search';
@@ -32,13 +38,17 @@ export function* findRowsByLog(
   { search, duplicates }: TimelineOptions,
   senders: ClusterRecords | undefined,
 ): Steps<readonly Uint32Array[]> {
-  const distinct = duplicates === 'drop' ? new DistinctEvents() : undefined;
+  const distinct =
+    duplicates === 'drop' ? new DistinctEvents({ leavesUnnumbered: true }) : undefined;
   const found: Uint32Array[] = [];
-  const formerNames = new FormerNames(logs.map(toRecordLog));
+  const recordLogs = logs.map(toRecordLog);
+  const formerNames = new FormerNames(recordLogs);
+  const unnumbered = distinct ? yield* findUnnumberedRepeats(recordLogs) : [];
   for (const [number, named] of logs.entries()) {
     const { log } = named;
     const own = toRecordLog(named, number);
-    const repeated = distinct?.add(log, logIdentityOf(own.name, own.isFetched)) ?? [];
+    const numbered = distinct?.add(log, logIdentityOf(own.name, own.isFetched)) ?? [];
+    const repeated = joinRepeats(numbered, unnumbered[number]);
     yield;
     if (search === undefined) {
       found.push(rowsWithout(log.length, repeated));

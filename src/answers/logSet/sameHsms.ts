@@ -4,7 +4,13 @@ import type { RecordLog } from '../../cluster/record/recordLog';
 import { UnnamedHsms } from '../../cluster/record/replay/unnamedHsms';
 import { inBatches } from '../../log/collections/batches';
 import { partitionOf } from '../../log/event/sessionHandle';
-import { DistinctEvents, type LogIdentity, logIdentityOf } from '../../log/ordering/distinctEvents';
+import {
+  DistinctEvents,
+  isUnnumberedRow,
+  type LogIdentity,
+  logIdentityOf,
+} from '../../log/ordering/distinctEvents';
+import { findUnnumberedRepeats } from '../../log/ordering/unnumberedRepeats';
 import type { Steps } from '../../log/collections/slices';
 import { EventTable } from '../../log/table/eventTable';
 import { streamsOf } from '../../log/table/pieceTally';
@@ -50,7 +56,9 @@ export function* findOverlap(logs: readonly NamedLog[]): Steps<Overlap> {
   const shared = new Map<string, SharedEvents>();
   /** The writers of each repeated row of a batch. */
   const pairs: (readonly [later: LogIdentity, earlier: LogIdentity])[] = [];
-  const distinct = new DistinctEvents((...pair) => pairs.push(pair));
+  const distinct = new DistinctEvents({ onRepeat: (...pair) => pairs.push(pair) });
+  const unnumbered = yield* findUnnumberedRepeats(logs.map(toRecordLog));
+  let repeats = unnumbered.reduce((sum, rows) => sum + (rows?.size ?? 0), 0);
   for (const [number, named] of logs.entries()) {
     const { log } = named;
     const { name, isFetched } = toRecordLog(named, number);
@@ -58,13 +66,14 @@ export function* findOverlap(logs: readonly NamedLog[]): Steps<Overlap> {
     yield* inBatches(0, log.length, (from, to) => {
       const rows = distinct.add(log, writer, from, to);
       for (const [at, [later, earlier]] of pairs.splice(0).entries()) {
+        if (!isUnnumberedRow(log.table, rows[at] ?? 0)) repeats++;
         if (later === earlier) continue;
         const partition = partitionAt(log.table, rows[at] ?? 0);
         shared.set(`${partition} ${later.name}\0${earlier.name}`, { later, earlier, partition });
       }
     });
   }
-  return { repeats: distinct.repeats, shared: [...shared.values()] };
+  return { repeats, shared: [...shared.values()] };
 }
 
 export function isUnnamed({ table, name, isFetched }: RecordLog): boolean {

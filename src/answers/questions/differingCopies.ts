@@ -74,6 +74,8 @@ export function findRepeatedLogs({ logs }: LogSet): readonly Fault[] {
 function differs(one: Copy, other: Copy): boolean {
   const isSame = (read: Column): boolean =>
     read(one.log.table, one.row) === read(other.log.table, other.row);
+  // A row without a number is a duplicate only if it agrees.
+  if (other.log.table.exactSequence(other.row) === undefined) return false;
   if (!identity.every(isSame) || content.every(isSame)) return false;
   return eventsContradict(one.log, one.row, other.log, other.row);
 }

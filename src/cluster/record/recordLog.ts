@@ -1,4 +1,5 @@
 import { minuteUsecs, type UsecsRange } from '../../log/time/units';
+import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
 import type { Float64ArrayOf } from '../../log/collections/typedArrays';
 
@@ -8,11 +9,15 @@ export const maxLateUsecs = minuteUsecs;
 /** An input log of the record, from one or more HSMs. */
 export interface RecordLog {
   readonly table: EventTable;
+  /** The table with its text, if that is at hand. */
+  readonly log?: AuditLog;
   /** The default HSM name: the stream that the file is named after, or else the file name. */
   readonly name: string;
   readonly fileName?: string | undefined;
   /** Whether it names no HSM, and other logs have all its events. It takes their names. */
   readonly isCopy?: boolean;
+  /** Its rows without sequence numbers that are duplicates. The replay sets it, and skips them. */
+  readonly repeats?: ReadonlySet<number> | undefined;
   /** Whether it was fetched as the stream of that name, so that no other log holds its events. */
   readonly isFetched?: boolean;
   readonly cluster?: string | undefined;
@@ -21,6 +26,11 @@ export interface RecordLog {
   /** The present, with a day to spare for clocks that differ. Unix µs. */
   readonly nowUsecs?: number;
   readonly expired?: readonly ExpiredTime[] | undefined;
+}
+
+/** How many of a log's first rows are duplicates without sequence numbers. As logs grow, more can turn out to be. */
+export function countRepeatsBefore({ repeats = new Set() }: RecordLog, end: number): number {
+  return [...repeats].filter((row) => row < end).length;
 }
 
 /** A time in which an HSM's events, if it had any, are known not to have been read. */

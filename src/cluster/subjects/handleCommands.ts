@@ -69,8 +69,9 @@ export class HandleCommands {
     // The logs may have grown since the replay.
     const end = this.record ? (this.record.logs[logNumber]?.table.length ?? 0) : table.length;
     const redated = this.record?.redated.size ? this.record.redated : undefined;
+    const repeats = this.record?.logs[logNumber]?.repeats;
     rows.forEach((row) => {
-      if (row >= end || table.kind(row) !== kind) return;
+      if (row >= end || table.kind(row) !== kind || repeats?.has(row)) return;
       this.logNumbers[this.length] = logNumber;
       this.rows[this.length] = row;
       this.times[this.length++] =
@@ -95,7 +96,8 @@ export class HandleCommands {
 
   private dropRepeats(order: readonly number[]): readonly number[] {
     const { record, logNumbers, rows, times } = this;
-    const distinct = new DistinctEvents();
+    // A record has found the duplicates without sequence numbers.
+    const distinct = new DistinctEvents({ leavesUnnumbered: record !== undefined });
     const tiesWithNext = (at: number): boolean =>
       at >= 0 && at + 1 < order.length && times[order[at] ?? 0] === times[order[at + 1] ?? 0];
     return order.filter((index, at) => {

@@ -12,8 +12,9 @@ export function setSingleLogOrigin({ lookups }: AuditLog, describe: () => Record
   lookups.cached('origin', () => describe);
 }
 
-function describeOrigin({ table, lookups }: AuditLog): RecordLog {
-  const describeUnnamed = (): RecordLog => ({ table, name: '' });
+function describeOrigin(log: AuditLog): RecordLog {
+  const { table, lookups } = log;
+  const describeUnnamed = (): RecordLog => ({ table, log, name: '' });
   return lookups.cached('origin', () => describeUnnamed)();
 }
 

@@ -1,7 +1,8 @@
 import { getOrAdd } from '../collections/maps';
-import { Has, type Shape } from '../scan/shape';
+import { Has, type Shape, type ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import type { AuditLog } from '../table/auditLog';
+import type { EventTable } from '../table/eventTable';
 import { hsmIdIn } from '../syntax/hsmId';
 import type { Vocabulary } from '../scan/vocabulary';
 
@@ -36,6 +37,13 @@ interface BootPages {
   only: Page | undefined;
 }
 
+interface DistinctOptions {
+  /** Whether to skip the rows that `UnnumberedRepeats` decides. Whoever counts events must. */
+  readonly leavesUnnumbered?: boolean;
+  /** Receives the writers of each repeated event and of its first occurrence. */
+  readonly onRepeat?: (writer: LogIdentity, first: LogIdentity) => void;
+}
+
 /**
  * Recognises events that were seen before, as in overlapping exports. Two events are the same if
  * their time, reboot counter, sequence number, session and opcode are, unless they belong to two
@@ -58,8 +66,7 @@ export class DistinctEvents {
   private pool = new Int32Array(0);
   private used = 0;
 
-  /** @param onRepeat receives the writers of each repeated event and of its first occurrence */
-  constructor(private readonly onRepeat?: (writer: LogIdentity, first: LogIdentity) => void) {}
+  constructor(private readonly options: DistinctOptions = {}) {}
 
   /**
    * Adds the rows [from, to) of a log.
@@ -98,6 +105,12 @@ export class DistinctEvents {
       const shape = shapes[at] ?? 0;
       const reboot = reboots[at] ?? 0;
       const opcode = (opcodes[shape] ||= hashOpcode(vocabulary.shape(shape)));
+      if (
+        opcode === 0 &&
+        this.options.leavesUnnumbered &&
+        isUnnumbered(vocabulary.shape(shape).facts)
+      )
+        continue;
       const boot = (boots[reboot] ??= this.pagesOfBoot(vocabulary.boot(reboot), otherwise));
       const hash = hashEvent(time, sessions[at] ?? 0, opcode);
       const first =
@@ -106,7 +119,7 @@ export class DistinctEvents {
           : this.addNumbered(boot, sequences[at] ?? 0, hash, time);
       if (first !== undefined) {
         repeated.push(firstRow + at);
-        this.onRepeat?.(boot.writer, first);
+        this.options.onRepeat?.(boot.writer, first);
       } else if (boot.only !== undefined && opcode !== 0) {
         at = fillPage(boot.only, piece, opcodes, at, to);
       }
@@ -215,9 +228,29 @@ function hashOpcode({ facts: { has, opcode = '' } }: Shape): number {
   return hash | 1;
 }
 
+/** Whether events lack a sequence number, but have enough to be recognised. */
+export function isUnnumbered({ isCertificate, has, opcode }: ShapeFacts): boolean {
+  const isRecognisable = opcode !== undefined || (has & Has.session) !== 0;
+  return !isCertificate && (has & Has.sequence) === 0 && isRecognisable;
+}
+
+/** Whether it is for `UnnumberedRepeats` to say if a row is a duplicate. */
+export function isUnnumberedRow(table: EventTable, row: number): boolean {
+  const facts = table.facts(row);
+  return facts !== undefined && isUnnumbered(facts) && !Number.isNaN(table.timeUsecs(row));
+}
+
 /** The writer of a log's unnamed events. A file may hold any HSM's, unless it is named after one. */
 export function logIdentityOf(name: string, isFetched = false): LogIdentity {
   return { name, isStream: isFetched || hsmIdIn(name) === name };
+}
+
+/** Joins the duplicates that `DistinctEvents` has found with those of `UnnumberedRepeats`, ascending. */
+export function joinRepeats(
+  repeated: readonly number[],
+  unnumbered: Iterable<number> | undefined,
+): readonly number[] {
+  return unnumbered ? [...repeated, ...unnumbered].sort((one, other) => one - other) : repeated;
 }
 
 /** The rows from 0 to `length` without `dropped`, which is ascending. */

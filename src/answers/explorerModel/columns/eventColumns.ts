@@ -1,5 +1,5 @@
 import { partitionPoint } from '../../../log/collections/binarySearch';
-import { type EventRef, toEventRef } from '../../../cluster/record/recordLog';
+import { countRepeatsBefore, type EventRef, toEventRef } from '../../../cluster/record/recordLog';
 import type { LogRow } from '../../input/namedLog';
 import type { Shape } from '../../../log/scan/shape';
 import type { ExactNumber } from '../../../log/text/exactNumber';
@@ -8,7 +8,12 @@ import type { ExploredLog } from '../exploredLog';
 import { inBatches } from '../../../log/collections/batches';
 import { orderByTime, compareTies, tieKeyOf } from '../../../log/ordering/orderByTime';
 import { KeyHandles } from './keyHandles';
-import { DistinctEvents, rowsWithout, logIdentityOf } from '../../../log/ordering/distinctEvents';
+import {
+  DistinctEvents,
+  joinRepeats,
+  rowsWithout,
+  logIdentityOf,
+} from '../../../log/ordering/distinctEvents';
 import type { Steps } from '../../../log/collections/slices';
 
 /** About a millisecond of work. */
@@ -103,22 +108,25 @@ export class EventColumns {
   columns = new Columns(0);
   /** Incremented when events are inserted between others, which invalidates later positions. */
   moves = 0;
-  private readonly distinct = new DistinctEvents();
-  /** By log: the number of rows read, and the time of the last one. */
-  private readonly readByLog: { readonly rows: number; readonly last: number }[] = [];
+  private readonly distinct = new DistinctEvents({ leavesUnnumbered: true });
+  /** By log: the number of rows read, the time of the last one, and how many were among its `repeats`. */
+  private readonly readByLog: {
+    readonly rows: number;
+    readonly last: number;
+    readonly repeats: number;
+  }[] = [];
 
   /** The number of duplicates dropped, as logs may overlap. */
   get repeats(): number {
-    return this.distinct.repeats;
+    return this.readByLog.reduce((sum, { repeats }) => sum + repeats, this.distinct.repeats);
   }
 
   /** Whether the logs still contain the rows already read. A file may have been replaced. */
   isPrefixOf(logs: readonly ExploredLog[]): boolean {
-    return this.readByLog.every(({ rows, last }, log) => {
-      const table = logs[log]?.table;
-      return (
-        table !== undefined && table.length >= rows && Object.is(table.timeUsecs(rows - 1), last)
-      );
+    return this.readByLog.every(({ rows, last, repeats }, number) => {
+      const log = logs[number];
+      if (log === undefined || countRepeatsBefore(log, rows) !== repeats) return false;
+      return log.table.length >= rows && Object.is(log.table.timeUsecs(rows - 1), last);
     });
   }
 
@@ -158,7 +166,7 @@ export class EventColumns {
     for (; position < end; position = nextWanted(kinds, wanted, position + 1, end)) yield position;
   }
 
-  /** Adds the rows that have not been read yet. */
+  /** Adds the rows that have not been read yet. The logs must have their `repeats`. */
   *read(logs: readonly ExploredLog[]): Steps<void> {
     let waiting: NewRows[] = [];
     let rows = 0;
@@ -166,7 +174,11 @@ export class EventColumns {
       const { table } = explored;
       const from = this.readByLog[log]?.rows ?? 0;
       const to = table.length;
-      this.readByLog[log] = { rows: to, last: table.timeUsecs(to - 1) };
+      this.readByLog[log] = {
+        rows: to,
+        last: table.timeUsecs(to - 1),
+        repeats: explored.repeats?.size ?? 0,
+      };
       if (to > from) waiting.push({ explored, log, from, to, start: rows });
       rows += to - from;
       // A merge may move every event, so small logs are merged together.
@@ -246,16 +258,20 @@ export class EventColumns {
   /** Removes the rows that were read before, as logs may overlap. */
   private *dropDuplicates(all: readonly NewRows[], added: Columns): Steps<Columns> {
     const repeated: number[] = [];
+    const unnumbered: number[] = [];
     for (const { explored, from, to, start } of all) {
       const writer = logIdentityOf(explored.name, explored.isFetched);
       yield* inBatches(from, to, (first, end) => {
         for (const row of this.distinct.add(explored.log, writer, first, end))
           repeated.push(start + row - from);
       });
+      for (const row of explored.repeats ?? [])
+        if (row >= from) unnumbered.push(start + row - from);
     }
-    return repeated.length === 0
+    const dropped = joinRepeats(repeated, unnumbered);
+    return dropped.length === 0
       ? added
-      : yield* pickEvents(added, rowsWithout(added.capacity, repeated));
+      : yield* pickEvents(added, rowsWithout(added.capacity, dropped));
   }
 
   /** Orders two events of the same time: negative if the first comes first. */

@@ -2,6 +2,7 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { hsmIdIn } from '../../../log/syntax/hsmId';
 import { getOrAdd } from '../../../log/collections/maps';
+import { isUnnumberedRow } from '../../../log/ordering/distinctEvents';
 import { opcodeByCode } from '../../../log/reference/opcodes';
 import { LacksCode, Has, type Shape, type ShapeFacts } from '../../../log/scan/shape';
 import type { Steps } from '../../../log/collections/slices';
@@ -62,8 +63,7 @@ export function* findEventFaults(record: ClusterRecord): Steps<readonly Fault[]>
     const key = [kind, label, hsm, opcode, dayOf(timeUsecs)].join('\n');
     getOrAdd(faults, key, () => ({ ...fault, count: 0 })).count++;
   };
-  for (const [logIndex, log] of record.logs.entries())
-    if (!log.isCopy) yield* scanLog(record, log, logIndex, add);
+  for (const [logIndex, log] of record.logs.entries()) yield* scanLog(record, log, logIndex, add);
   for (const { name: hsm, renumbered, isMixed, numbers } of record.hsms) {
     for (const { ref: event, timeUsecs } of renumbered)
       add({ kind: 'renumbered', hsm, event, timeUsecs });
@@ -94,6 +94,8 @@ function* scanLog(
       const shape = piece.vocabulary.shape(piece.shapes[at] ?? 0);
       const isUntimed = Number.isNaN(piece.times[at]) && defects.has(shape);
       if (isUntimed ? row === 0 && isCutHarmless(log, record) : !defects.get(shape)) continue;
+      // Another log has the event, with all that this row says.
+      if (isUnnumberedRow(table, row) ? log.repeats?.has(row) : log.isCopy) continue;
       const defect = defects.get(shape) ?? { kind: 'no-time', label: 'Time' };
       const timed = table.timedRow(row);
       const time = record.usecsOf(toEventRef(logIndex, timed < 0 ? row + 1 : timed));

@@ -85,7 +85,8 @@ export function* groupEventsByBoot(
   for (const [log, recordLog] of logs.entries()) {
     const reader = new BootReader(recordLog, (row) => getOrAddBoot(recordLog, log, row, boots));
     for (let row = from[log] ?? 0; row < recordLog.table.length; row += rowsPerStep) {
-      addRows(log, reader, row, Math.min(recordLog.table.length, row + rowsPerStep));
+      const to = Math.min(recordLog.table.length, row + rowsPerStep);
+      addRows(log, reader, row, to, recordLog.repeats);
       yield;
     }
   }
@@ -96,13 +97,19 @@ export function* groupEventsByBoot(
   return all;
 }
 
-function addRows(log: number, reader: BootReader<BootBuilder>, from: number, to: number): void {
+function addRows(
+  log: number,
+  reader: BootReader<BootBuilder>,
+  from: number,
+  to: number,
+  repeats: RecordLog['repeats'],
+): void {
   const { fields } = reader;
   let current: BootBuilder | undefined;
   let first = from;
   for (let row = from; row < to; row++) {
     reader.moveTo(row);
-    let boot = fields.facts.isCertificate ? undefined : reader.boot;
+    let boot = fields.facts.isCertificate || repeats?.has(row) ? undefined : reader.boot;
     if (boot !== current) {
       current?.rows.add(log, first, row);
       // An event truncated before its opcode may have lost digits, so it does not prove a restart.

@@ -2,6 +2,7 @@ import { streamsOf } from '../../../log/table/pieceTally';
 import { hsmIdIn } from '../../../log/syntax/hsmId';
 import { getOrAdd, groupBy } from '../../../log/collections/maps';
 import type { Steps } from '../../../log/collections/slices';
+import { withRepeats } from '../../../log/ordering/unnumberedRepeats';
 import { isWidespread } from '../../series';
 import { CommandEvents } from './commandEvents';
 import { nameCopiedLogs } from './copiedLogs';
@@ -11,7 +12,13 @@ import { HsmClocks } from './hsmClocks';
 import { HsmEvents } from './hsmEvents';
 import { HsmEntry, type HsmGap } from '../tables/hsms';
 import { reserveRows } from '../tables/columns';
-import { type EventRef, logOf, maxLateUsecs, type RecordLog } from '../recordLog';
+import {
+  countRepeatsBefore,
+  type EventRef,
+  logOf,
+  maxLateUsecs,
+  type RecordLog,
+} from '../recordLog';
 import { SenderEvents } from './senderEvents';
 import { hsmOfRow, groupEventsByBoot, bootId, type BootEvents } from './bootEvents';
 import { RecordTables } from '../tables/recordTables';
@@ -97,7 +104,11 @@ export class Replay implements EventVisitor {
   *readNew(given: readonly RecordLog[]): Steps<boolean> {
     if (this.isReading || !this.haveOnlyGrown(given)) return false;
     this.isReading = true; // stays set if the generator is abandoned halfway
-    const logs = yield* this.nameHsms(given);
+    const logs = yield* this.nameHsms(yield* withRepeats(given));
+    const hasSameRepeats = (log: RecordLog, index: number): boolean =>
+      countRepeatsBefore(log, this.progress[index]?.rows ?? 0) ===
+      (this.logs[index]?.repeats?.size ?? 0);
+    if (!logs.every(hasSameRepeats)) return false;
     // The HSMs of a log may get other names once it has grown, or once another log has been added.
     const firstHsm = (one: RecordLog | undefined): string | undefined => one?.streamOf?.(0);
     if (this.logs.some((log, index) => firstHsm(log) !== firstHsm(logs[index]))) return false;
@@ -138,7 +149,9 @@ export class Replay implements EventVisitor {
   /** Gives each log the names of its HSMs, guessing those that it lacks. */
   private *nameHsms(given: readonly RecordLog[]): Steps<readonly RecordLog[]> {
     const named: RecordLog[] = [];
-    const isAlone = given.filter(({ isCopy }) => !isCopy).length === 1;
+    const isAlone =
+      given.filter(({ isCopy, repeats, table }) => !isCopy && repeats?.size !== table.length)
+        .length === 1;
     for (const [number, log] of given.entries()) {
       // An archive has 100,000 short logs, whose records mostly name their HSMs.
       const isNamed = log.table.length < shortLogEvents && !streamsOf(log.table).has(undefined);

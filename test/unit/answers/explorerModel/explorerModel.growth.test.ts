@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { ExplorerModel } from '../../../../src/answers/explorerModel/explorerModel';
 import { describeRawField } from '../../../../src/answers/explorerModel/table/rawHover';
 import { atOnce } from '../../../../src/log/collections/slices';
+import { AuditLog } from '../../../../src/log/table/auditLog';
 import { scriptedLogs } from '../../../fixtures/cluster/scriptedLog';
 import { linesOf, textOf } from '../../../fixtures/exploredCluster';
 
@@ -61,4 +62,20 @@ describe('the explorer, while new events wait for their replay', () => {
       });
     });
   }
+});
+
+describe('the explorer, when a log grows by events that it had without numbers', () => {
+  it('shows and replays each of them once', () => {
+    const [whole] = scriptedLogs(...script.slice(0, 3));
+    const log = AuditLog.of(whole!.log.text.replaceAll(/^(?:Sequence No|Reboot).*\n/gm, ''));
+    const result = { name: 'result.csv', log, table: log.table };
+    const model = new ExplorerModel({ nowMs: () => 0, locale: 'en-GB' });
+    for (const length of [1, 3]) {
+      atOnce(model.setLogs([result, ...scriptedLogs(...script.slice(0, length))]));
+      atOnce(model.replay());
+      const { events, record } = model.facts;
+      assert.deepEqual([events.length, events.repeats], [3, length]);
+      assert.equal(record?.events.lists.get('CN_WRAP_KEY')?.length, 1);
+    }
+  });
 });

@@ -175,3 +175,39 @@ describe('the audit of events without sequence numbers @slow', () => {
     }
   });
 });
+
+describe("a query's result beside other logs @slow", () => {
+  const whole = editLogs((events) => events);
+  const result = buildQueryResult();
+  const again = { 'again.csv': result['logs/exports.csv']! };
+  const commands = [['count', '--by', 'opcode'], ['life', '--key', '262155'], ['state']];
+  const outputOf = async (args: readonly string[], files: Files): Promise<string> =>
+    (await runCommand([...args, ...Object.keys(files)], files)).stdout;
+  const sentencesOf = async (files: Files) =>
+    (await jsonOf(files)).findings.map(({ sentence }) => sentence);
+
+  it('adds nothing to the full log, before it or after it', async () => {
+    for (const files of [
+      { ...whole, ...result },
+      { ...result, ...whole },
+    ]) {
+      assert.deepEqual(await sentencesOf(files), await sentencesOf(whole));
+      for (const args of commands)
+        assert.equal(await outputOf(args, files), await outputOf(args, whole), args[0]);
+    }
+  });
+
+  it('adds nothing to a copy of itself', async () => {
+    assert.deepEqual(await sentencesOf({ ...result, ...again }), await sentencesOf(result));
+    const count = commands[0]!;
+    assert.equal(await outputOf(count, { ...result, ...again }), await outputOf(count, result));
+  });
+
+  it('still shows an export that the log lacks', async () => {
+    const robbed = editLogs((events) => events.filter((one) => !/WRAP[^]*: 262155/.test(one)));
+    const showsExport = async (files: Files) =>
+      (await sentencesOf(files)).some((sentence) => /exported key 262155/.test(sentence));
+    assert.ok(!(await showsExport(robbed)));
+    assert.ok(await showsExport({ ...robbed, ...result }));
+  });
+});

@@ -1,0 +1,238 @@
+import { inBatches } from '../collections/batches';
+import { addTo, getOrAdd } from '../collections/maps';
+import type { Steps } from '../collections/slices';
+import type { TablePiece } from '../scan/tablePiece';
+import type { AuditLog } from '../table/auditLog';
+import type { EventTable } from '../table/eventTable';
+import { tallyOf } from '../table/pieceTally';
+import { msToUsecs, usecsToMs } from '../time/units';
+import { isUnnumbered, isUnnumberedRow, logIdentityOf } from './distinctEvents';
+import { type EventValues, readEventValues } from './eventValues';
+
+/** A log, or a batch of one. */
+export interface ComparedPart {
+  readonly table: EventTable;
+  /** See `readEventValues`. */
+  readonly log?: AuditLog | undefined;
+  /** The same for all batches of a file. */
+  readonly file: number;
+  /** The stream of its events that name none, if that is known. */
+  readonly stream: string | undefined;
+}
+
+/** An event without a sequence number. */
+interface Row {
+  readonly part: ComparedPart;
+  readonly row: number;
+  /** Shared by consecutive rows of one file and millisecond. They are different events, however alike. */
+  readonly run: number;
+}
+
+/** What an event says. */
+interface Statement extends EventValues {
+  readonly timeUsecs: number;
+  readonly stream: string | undefined;
+}
+
+interface NumberedEvent extends Statement {
+  readonly file: number;
+}
+
+/** About a millisecond of work. */
+const rowsPerStep = 512;
+
+/**
+ * Finds the events without sequence numbers that are duplicates, as when a query's result is read beside the log. A row
+ * is one if a numbered event of another file, or a row of another run, says all that it says. An event stands for only
+ * one row of each run, so two commands in the same millisecond stay two.
+ *
+ * Call `addRows` for every part, then `addNumbered` for every part, and then `find`.
+ */
+export class UnnumberedRepeats {
+  /** The files that have such rows. */
+  readonly files = new Set<number>();
+  /** By Unix ms, because CloudWatch gives no finer times. */
+  private readonly rows = new Map<number, Row[]>();
+  /** By Unix ms, and then by what identifies an event. */
+  private readonly numbered = new Map<number, Map<string, NumberedEvent[]>>();
+  private firstMs = Infinity;
+  private lastMs = -Infinity;
+  private latest = { file: -1, ms: NaN, run: 0 };
+
+  *addRows(part: ComparedPart): Steps<void> {
+    const { table } = part;
+    for (const { piece, rows, first } of table.parts()) {
+      if (!hasUnnumbered(piece, rows)) continue;
+      for (let row = first; row < first + rows; row++) this.addRow(part, row);
+      yield;
+    }
+  }
+
+  private addRow(part: ComparedPart, row: number): void {
+    const { file, table } = part;
+    if (!isUnnumberedRow(table, row)) return;
+    const ms = msOf(table.timeUsecs(row));
+    const { latest } = this;
+    if (file !== latest.file || ms !== latest.ms) this.latest = { file, ms, run: latest.run + 1 };
+    addTo(this.rows, ms, { part, row, run: this.latest.run });
+    this.files.add(file);
+    this.firstMs = Math.min(this.firstMs, ms);
+    this.lastMs = Math.max(this.lastMs, ms);
+  }
+
+  /** Whether the numbered events of a file can stand for any row. */
+  needs(file: number): boolean {
+    return this.files.size > (this.files.has(file) ? 1 : 0);
+  }
+
+  *addNumbered(part: ComparedPart): Steps<void> {
+    if (!this.needs(part.file)) return;
+    const { table } = part;
+    const addRange = (from: number, to: number): void => {
+      for (let row = from; row < to; row++) {
+        const ms = msOf(table.timeUsecs(row));
+        if (ms >= this.firstMs && ms <= this.lastMs && this.rows.has(ms)) this.addEvent(part, row);
+      }
+    };
+    yield* inBatches(0, table.length, addRange, 16 * rowsPerStep);
+  }
+
+  /** Of an event that several logs have, only the first copy counts, as in every answer. */
+  private addEvent(part: ComparedPart, row: number): void {
+    const { table } = part;
+    const sequence = table.exactSequence(row);
+    if (sequence === undefined) return;
+    const event = { ...readStatement(part, row), file: part.file };
+    const ofMs = getOrAdd(this.numbered, msOf(event.timeUsecs), () => new Map());
+    const identity = `${sequence} ${table.exactSession(row)} ${table.opcode(row)}`;
+    if (!ofMs.get(identity)?.some((copy) => agree(copy.stream, event.stream)))
+      addTo(ofMs, identity, event);
+  }
+
+  /** The duplicates in each part that has any. */
+  *find(): Steps<ReadonlyMap<ComparedPart, ReadonlySet<number>>> {
+    const repeats = new Map<ComparedPart, Set<number>>();
+    let work = 0;
+    for (const [ms, rows] of this.rows) {
+      const events = [...(this.numbered.get(ms)?.values() ?? [])].flat();
+      if (events.length > 0 || rows[0]?.run !== rows.at(-1)?.run) {
+        for (const { part, row } of findRepeatsAmong(rows, events))
+          getOrAdd(repeats, part, () => new Set()).add(row);
+      }
+      if (++work % rowsPerStep === 0) yield;
+    }
+    return repeats;
+  }
+}
+
+interface WholeLog extends Pick<ComparedPart, 'table' | 'log'> {
+  readonly name: string;
+  readonly isFetched?: boolean;
+}
+
+/** The duplicates without sequence numbers in each of some logs. */
+export function* findUnnumberedRepeats(
+  logs: readonly WholeLog[],
+): Steps<readonly (ReadonlySet<number> | undefined)[]> {
+  const parts = logs.map(({ table, log, name, isFetched }, file) => {
+    return { table, log, file, stream: logIdentityOf(name, isFetched).isStream ? name : undefined };
+  });
+  const finder = new UnnumberedRepeats();
+  for (const part of parts) yield* finder.addRows(part);
+  for (const part of parts) yield* finder.addNumbered(part);
+  const repeats = yield* finder.find();
+  return parts.map((part) => repeats.get(part));
+}
+
+/** The logs, each with its `repeats` if it has any. */
+export function* withRepeats<
+  Log extends WholeLog & { readonly repeats?: ReadonlySet<number> | undefined },
+>(logs: readonly Log[]): Steps<readonly Log[]> {
+  const all = yield* findUnnumberedRepeats(logs);
+  return logs.map((log, at) => (all[at] === log.repeats ? log : { ...log, repeats: all[at] }));
+}
+
+export function hasUnnumbered(piece: TablePiece, rows: number): boolean {
+  return tallyOf(piece, rows).kinds.some(({ shape }) => isUnnumbered(shape.facts));
+}
+
+type StatedRow = Row & Statement;
+
+/** Finds the duplicates among the rows of one millisecond. The rows that say most go first, so they are the ones kept. */
+function findRepeatsAmong(all: readonly Row[], events: readonly NumberedEvent[]): ReadonlySet<Row> {
+  const rows = all
+    .map((one): StatedRow => ({ ...one, ...readStatement(one.part, one.row) }))
+    .sort((one, other) => countFacts(other) - countFacts(one));
+  /** For each set of fields that some row has: one such row. */
+  const forms = new Map(rows.map(({ printed }) => [String(printed.map(isGiven)), printed]));
+  /** The rows that are still undecided: by their values, then by their run. The first of each is last. */
+  const open = new Map<string, Map<number, StatedRow[]>>();
+  for (const row of rows.toReversed()) {
+    const byRun = getOrAdd(open, JSON.stringify(row.printed), () => new Map());
+    addTo(byRun, row.run, row);
+  }
+  const repeats = new Set<StatedRow>();
+  const takeRepeats = (event: Statement, isOwn: (row: Row) => boolean): void => {
+    const served = new Set<number>();
+    for (const form of forms.values()) {
+      if (form.some((value, at) => isGiven(value) && !isGiven(event.implied[at]))) continue;
+      const said = event.implied.map((value, at) => (isGiven(form[at]) ? value : undefined));
+      const byRun = open.get(JSON.stringify(said));
+      for (const [run, own] of byRun ?? []) {
+        if (served.has(run) || own.slice(0, 1).some(isOwn)) continue;
+        const at = own.findLastIndex((row) => maybeSame(event, row));
+        for (const row of at < 0 ? [] : own.splice(at, 1)) repeats.add(row);
+        if (at >= 0) served.add(run);
+        if (own.length === 0) byRun?.delete(run);
+      }
+    }
+  };
+  for (const event of events) takeRepeats(event, ({ part }) => part.file === event.file);
+  for (const row of rows) {
+    if (repeats.has(row)) continue;
+    // It is the first undecided row, and so the last of its list.
+    open.get(JSON.stringify(row.printed))?.get(row.run)?.pop();
+    takeRepeats(row, ({ run }) => run === row.run);
+  }
+  return repeats;
+}
+
+function readStatement({ table, log, stream }: ComparedPart, row: number): Statement {
+  return {
+    timeUsecs: table.timeUsecs(row),
+    stream: table.stream(row) ?? stream,
+    ...readEventValues(table, row, log),
+  };
+}
+
+function countFacts({ timeUsecs, stream, printed }: Statement): number {
+  // A value outweighs the stream and the microseconds together.
+  return (
+    3 * printed.filter(isGiven).length + [stream, microsecondsOf(timeUsecs)].filter(isGiven).length
+  );
+}
+
+/** Whether two events of one millisecond differ neither in their microseconds nor in their streams. */
+function maybeSame(one: Statement, other: Statement): boolean {
+  return (
+    agree(one.stream, other.stream) &&
+    agree(microsecondsOf(one.timeUsecs), microsecondsOf(other.timeUsecs))
+  );
+}
+
+function agree<Value>(one: Value | undefined, other: Value | undefined): boolean {
+  return one === undefined || other === undefined || one === other;
+}
+
+function isGiven(value: unknown): boolean {
+  return value !== undefined;
+}
+
+function msOf(usecs: number): number {
+  return Math.floor(usecsToMs(usecs));
+}
+
+/** Undefined for a time that may have been cut to milliseconds. */
+function microsecondsOf(usecs: number): number | undefined {
+  return usecs % msToUsecs(1) || undefined;
+}
