@@ -109,7 +109,11 @@ export function* buildEventFacts(set: LogSet, record: ClusterRecord): Steps<Even
   // The record has an empty table for a log without times.
   const logs = set.logs
     .map(toExploredLog)
-    .map((log, at) => ({ ...log, table: record.logs[at]?.table ?? log.table }));
+    .map((log, at) => ({
+      ...log,
+      table: record.logs[at]?.table ?? log.table,
+      repeats: record.logs[at]?.repeats,
+    }));
   const events = new EventColumns();
   yield* events.read(logs);
   const actions = new EventActions(events);

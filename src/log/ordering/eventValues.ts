@@ -27,7 +27,7 @@ export function readEventValues(table: EventTable, row: number, log?: AuditLog):
     logType,
     table.outcome(row) || undefined,
     table.responseCode(row),
-    responseText || undefined,
+    responseText === '' ? undefined : responseText,
     // A handle of 0 stands for no key.
     table.exactHandle(row, 'privateKey') || undefined,
     table.exactHandle(row, 'publicKey') || undefined,

@@ -5,6 +5,7 @@ import { fitNamedHsm, areOfOneHsmInSteps, minConsecutive } from './singleHsm';
 import type { EventTable } from '../../../log/table/eventTable';
 import { type EventRefs, logOf, noEvent, type RecordLog, rowOf } from '../recordLog';
 import { RowRuns } from './rowRuns';
+import { orderByTime } from './unnumberedOrder';
 import { BootReader } from './bootReader';
 
 /** The events of one boot of an HSM, in the order written. */
@@ -206,20 +207,6 @@ function* sortBootEvents(
       sinceUsecs,
     };
   });
-}
-
-/** Orders events that have no sequence numbers. One without a time stays beside the event before it. */
-function orderByTime(rows: RowRuns, logs: readonly RecordLog[]): RowRuns {
-  const refs = rows.toRefs();
-  const printed = Array.from(refs, (ref) => logs[logOf(ref)]?.table.timeUsecs(rowOf(ref)) ?? NaN);
-  let lastUsecs = printed.find(Number.isFinite) ?? 0;
-  const times = printed.map((time) => (lastUsecs = Number.isNaN(time) ? lastUsecs : time));
-  // Logs Insights gives the newest event first, and several can have the same millisecond.
-  const direction = (times[0] ?? 0) > lastUsecs ? -1 : 1;
-  const order = [...times.keys()].sort(
-    (one, other) => (times[one] ?? 0) - (times[other] ?? 0) || direction * (one - other),
-  );
-  return RowRuns.of(order.map((index) => refs[index] ?? noEvent));
 }
 
 /** More restarts of the numbering than this suggest several HSMs. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { generateSampleStreams } from '../../../../generators/sample/story';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { projectRoot } from '../../../host/projectPaths';
 import { temporaryFolder } from '../../../host/temporaryFolder';
 import { runCommand, runOnDisk } from '../fakeIo';
@@ -206,8 +207,40 @@ describe("a query's result beside other logs @slow", () => {
   it('still shows an export that the log lacks', async () => {
     const robbed = editLogs((events) => events.filter((one) => !/WRAP[^]*: 262155/.test(one)));
     const showsExport = async (files: Files) =>
-      (await sentencesOf(files)).some((sentence) => /exported key 262155/.test(sentence));
+      (await sentencesOf(files)).some((sentence) => sentence.includes('exported key 262155'));
     assert.ok(!(await showsExport(robbed)));
     assert.ok(await showsExport({ ...robbed, ...result }));
   });
+});
+
+describe('events without sequence numbers that have the same time', () => {
+  const [first, second] = [10, 90_000].map((at, day) => {
+    const script = [
+      `${at - 5} a ${day + 1}.1 LOGIN admin`,
+      `${at} a ${day + 1}.1 CREATE_USER guest${day}`,
+      `${at} a ${day + 1}.1 DELETE_USER guest${day}`,
+    ];
+    const [text] = scriptedTexts(script).values();
+    return text!.split(/^(?=Time)/m).map(unnumber);
+  }) as [string[], string[]];
+  const cases = {
+    'oldest first': [first, second],
+    'newest first': [first.toReversed(), second.toReversed()],
+    'one of each': [first, second.toReversed()],
+  };
+  for (const [direction, logs] of Object.entries(cases)) {
+    it(`are replayed as their own file has them, with two files that are ${direction}`, async () => {
+      const files = logs.map((events, at) => [`${at}/${firstHsm}.log`, events.join('')] as const);
+      const names = files.map(([name]) => name);
+      for (const given of [names, names.toReversed()]) {
+        const args = ['state', '--format', 'json', ...given];
+        const { stdout } = await runCommand(args, Object.fromEntries(files));
+        const { users } = JSON.parse(stdout) as { users: { name: string }[] };
+        assert.deepEqual(
+          users.map(({ name }) => name),
+          ['admin'],
+        );
+      }
+    });
+  }
 });
