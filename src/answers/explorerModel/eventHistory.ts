@@ -107,13 +107,11 @@ export interface EventFacts extends Pick<TableContext, 'logs' | 'names' | 'locke
 
 export function* buildEventFacts(set: LogSet, record: ClusterRecord): Steps<EventFacts> {
   // The record has an empty table for a log without times.
-  const logs = set.logs
-    .map(toExploredLog)
-    .map((log, at) => ({
-      ...log,
-      table: record.logs[at]?.table ?? log.table,
-      repeats: record.logs[at]?.repeats,
-    }));
+  const logs = set.logs.map(toExploredLog).map((log, at) => ({
+    ...log,
+    table: record.logs[at]?.table ?? log.table,
+    repeats: record.logs[at]?.repeats,
+  }));
   const events = new EventColumns();
   yield* events.read(logs);
   const actions = new EventActions(events);

@@ -6,6 +6,7 @@ import { irregularityOf } from '../../log/table/irregularity';
 import type { Shape } from '../../log/scan/shape';
 import type { TablePiece } from '../../log/scan/tablePiece';
 import { tallyOf } from '../../log/table/pieceTally';
+import { BatchRepeats } from '../input/batchRepeats';
 import type { Batch, EventBatch } from '../input/eventBatch';
 import type { FileResult } from '../input/fileTally';
 import type { InputNotes } from '../input/inputNotes';
@@ -44,6 +45,8 @@ export class LogSummary {
   readonly files: FileSummary[] = [];
   events = 0;
   failures = 0;
+  /** The number of events that occur again, and are counted once. */
+  repeats = 0;
   certificates = 0;
   withoutTime = 0;
   /** Events that should have a result but do not. */
@@ -62,11 +65,6 @@ export class LogSummary {
   private readonly distinct = new DistinctEvents();
   private readonly kinds = new WeakMap<Shape, CountedKind>();
   private readonly responseTexts = new Map<number, string>();
-
-  /** The number of events that occur again, and are counted once. */
-  get repeats(): number {
-    return this.distinct.repeats;
-  }
 
   /** By the name as it is shown. See `HiddenNames`. */
   get users(): ReadonlyMap<string, EventCounter> {
@@ -90,14 +88,21 @@ export class LogSummary {
     notes: InputNotes,
     onBatch: (file: LogFile, batch: Batch) => void,
   ): Promise<void> {
-    for (const file of files) {
+    const unnumbered = new BatchRepeats(files);
+    const counts: FileSummary[] = [];
+    for (const [number, file] of files.entries()) {
       const counted = this.begin(notes.begin(file.name));
+      counts.push(counted);
       await notes.readAll(file, (batch) => {
         onBatch(file, batch);
-        if (batch.client === undefined) this.add(counted, batch);
+        if (batch.client === undefined) this.add(counted, unnumbered.add(number, batch));
       });
       if (notes.isSkipped(file.name)) this.files.pop();
     }
+    await unnumbered.finish(notes, ({ file, batch, repeats }) => {
+      const counted = counts[file];
+      if (counted !== undefined) this.add(counted, batch, repeats);
+    });
     notes.reportDuplicates(this.repeats);
   }
 
@@ -114,13 +119,15 @@ export class LogSummary {
     return summary;
   }
 
-  /** Counts those events of a batch that it has not seen yet. */
-  add(file: FileSummary, all: EventBatch): void {
+  /**
+   * Counts those events of a batch that it has not seen yet.
+   * @param known its duplicates, for a batch without sequence numbers
+   */
+  add(file: FileSummary, all: EventBatch, known?: readonly number[]): void {
     file.events += all.length;
-    const repeated = this.distinct.add(
-      all.log,
-      logIdentityOf(all.context.stream ?? file.read.file),
-    );
+    const repeated =
+      known ?? this.distinct.add(all.log, logIdentityOf(all.context.stream ?? file.read.file));
+    this.repeats += repeated.length;
     const batch = repeated.length === 0 ? all : all.select(rowsWithout(all.length, repeated));
     const failuresBefore = this.failures;
     for (const { piece, rows, first: row } of batch.table.parts()) {

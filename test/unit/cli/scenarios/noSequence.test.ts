@@ -198,6 +198,26 @@ describe("a query's result beside other logs @slow", () => {
     }
   });
 
+  it('is among the duplicates of summary, also if the log is a pipe', async () => {
+    const piped = { '-': Object.values(whole).join('') };
+    const countIn = async (files: Files): Promise<readonly number[]> => {
+      const json = await outputOf(['summary', '--format', 'json'], files);
+      const { events, duplicates = 0 } = JSON.parse(json) as {
+        events: number;
+        duplicates?: number;
+      };
+      return [events, duplicates];
+    };
+    const [[events], [rows]] = [await countIn(whole), await countIn(result)];
+    for (const files of [
+      { ...whole, ...result },
+      { ...result, ...whole },
+      { ...piped, ...result },
+    ])
+      assert.deepEqual(await countIn(files), [events, rows]);
+    assert.deepEqual(await countIn({ ...result, ...again }), [rows, rows]);
+  });
+
   it('adds nothing to a copy of itself', async () => {
     assert.deepEqual(await sentencesOf({ ...result, ...again }), await sentencesOf(result));
     const count = commands[0]!;
