@@ -54,7 +54,8 @@ export function* areOfOneHsmInSteps(table: EventTable, rows: Uint32Array): Steps
   const numbering = new NumberingTest();
   if (!(yield* allFit(table, rows, numbering))) return false;
   const { isWhole, isOnePartition, gaps } = numbering;
-  if (isWhole && rows.length >= minConsecutive) return true;
+  // Missing events may be logins or logouts, so only a short log is judged by their order.
+  if ((isWhole || isOnePartition) && rows.length >= minConsecutive) return true;
   if (numbering.partitionsAlternate) return true;
   // A filter leaves out logins and logouts, so their order shows nothing.
   if (isOnePartition && isWidespread(gaps, rows.length)) return true;

@@ -80,17 +80,23 @@ export class UnnamedHsms {
     return this.switches >= this.seen.size;
   }
 
-  /** Whether what looks like a restart goes over the same time again, as in concatenated logs. */
+  /** Whether two partitions go over the same time, or the same numbers of a boot, as in concatenated logs. */
   private hasOverlap(table: EventTable): boolean {
     const spans = [...this.seen.values()].map((first, at, firsts) => {
-      const ends = [table.timeUsecs(first), table.timeUsecs((firsts[at + 1] ?? table.length) - 1)];
-      return { boot: table.bootKey(first), from: Math.min(...ends), to: Math.max(...ends) };
+      const ends = [first, (firsts[at + 1] ?? table.length) - 1];
+      const times = ends.map((row) => table.timeUsecs(row));
+      const numbers = ends.map((row) => Number(table.exactSequence(row)));
+      const [lowest, highest] = [Math.min(...numbers), Math.max(...numbers)];
+      const boot = table.bootKey(first);
+      return { boot, from: Math.min(...times), to: Math.max(...times), lowest, highest };
     });
     return spans.some((one) => {
       const middle = (one.from + one.to) / 2;
-      return spans.some(
-        (other) => other.boot !== one.boot && other.from < middle && middle < other.to,
-      );
+      return spans.some((other) => {
+        if (other === one) return false;
+        if (other.from < middle && middle < other.to) return true;
+        return other.boot === one.boot && other.lowest <= one.lowest && one.lowest <= other.highest;
+      });
     });
   }
 

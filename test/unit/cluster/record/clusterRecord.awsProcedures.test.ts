@@ -237,7 +237,8 @@ describe('missing events', () => {
   it('are reported only for HSMs that are known by name if another log mixes HSMs', () => {
     const [namedText = ''] = scriptedTexts(lines).values();
     const others = scriptedTexts(['0 b 0.1 FIPS_RAND', '9 c 0.1 FIPS_RAND']).values();
-    const mixed = { name: 'monday', table: AuditLog.of([...others].join('')).table };
+    const alike = [...others].join('').replace('Handle : 0xc', 'Handle : 0xb');
+    const mixed = { name: 'monday', table: AuditLog.of(alike).table };
     const gapsOf = (name: string): number => {
       const record = new ClusterRecord([mixed, { name, table: AuditLog.of(namedText).table }]);
       assert.ok(record.isMixed);

@@ -48,13 +48,15 @@ describe('the replay of a cluster', () => {
     assert.deepEqual(hsmsOfUser(finalState(cluster), 'archive_app'), [hsmNames.third]);
   });
 
-  it('treats a log named after an HSM as that HSM’s log, even if sequence numbers are missing', () => {
+  it('treats a log with missing events as one HSM’s, whether or not it is named after it', () => {
     const isKept = ({ sequence }: KnownEvent): boolean => sequence < 40 || sequence > 43;
     const logs = recordLogs(clusterStory().events, isKept);
     const logsNamed = (name: string): RecordLog[] =>
       logs.map(({ table }, index) => ({ table, name: `${name}${index}` }));
-    assert.equal(new ClusterRecord(logsNamed('hsm-0000000000')).isMixed, false);
-    assert.equal(new ClusterRecord(logsNamed('log')).isMixed, true);
+    for (const name of ['hsm-0000000000', 'log']) {
+      const { isMixed, gaps } = new ClusterRecord(logsNamed(name));
+      assert.deepEqual([isMixed, gaps.length], [false, allHsms.length], name);
+    }
   });
 
   it('assumes that a deletion reached an HSM whose log has a gap at that time', () => {

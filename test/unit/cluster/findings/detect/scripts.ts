@@ -50,7 +50,10 @@ export function logsOf(script: Script, scope: ScriptScope = {}): (RecordLog & { 
     for (const [hsm, text] of scriptedTexts(lines)) {
       const name = isMixed ? 'all' : hsm;
       const renumbered = text.replaceAll('counter : 0x10', `counter : 0x1${count}`);
-      texts.set(name, (texts.get(name) ?? '') + renumbered);
+      // The first byte of their session handles would tell the HSMs apart.
+      const own =
+        isMixed && !isGuessed ? renumbered.replace(/(?<=Handle : 0x)\w/g, 'a') : renumbered;
+      texts.set(name, (texts.get(name) ?? '') + own);
     }
   });
   return Array.from(texts, ([name, text]) => {
