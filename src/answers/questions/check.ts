@@ -14,7 +14,7 @@ import type { LogFile } from '../input/logFile';
 import type { RunAtOnce } from '../logSet/senderAttribution';
 import { LogSet } from '../logSet/logSet';
 import { CheckedStream, type LocatedCheckFinding, type CheckFindingFilter } from './checkedStream';
-import type { CheckCode } from '../../cluster/check/checks';
+import { recheckUnnamedFiles } from './unnamedFiles';
 
 export interface CheckRequest extends CheckOptions {
   /** The stream that the user has given for files that name none. */
@@ -55,7 +55,7 @@ export async function checkFiles(
 ): Promise<CheckAnswer> {
   const streams = new Map<string, CheckedStream>();
   const streamOf = (stream: string | undefined, file: string): CheckedStream => {
-    // A file whose stream is unknown is checked on its own.
+    // A file whose stream is unknown is first checked on its own.
     const key = stream === undefined ? `file ${file}` : `stream ${stream}`;
     return getOrAdd(streams, key, () => new CheckedStream(stream, run));
   };
@@ -100,41 +100,10 @@ export async function checkFiles(
   if (search !== undefined) onSearched?.([...searched], limitToPeriod(search, period));
   // A second check would count the same events again.
   const counted = isReported && { matches };
-  const findings = recheckArchiveAsOne(found, check);
+  const findings = recheckUnnamedFiles(found, check, period !== undefined);
   spill.close();
   notes.reportDuplicates(distinct.repeats);
   return { findings, events: events - distinct.repeats, ...counted };
-}
-
-/** A cluster's limit. If more files than this begin mid-sequence, they are parts of a few HSMs' logs. */
-const maxHsms = 28;
-
-/** What a file looks like if several HSMs have written it. */
-const signsOfMixing: readonly CheckCode[] = [
-  'mixed-streams',
-  'sequence-conflict',
-  'sequence-decrease',
-  'time-backwards',
-];
-
-/**
- * Rechecks the files that name no stream as one log, if they look like the objects of an archive.
- * Each of those mixes HSMs but may be too short to show it, so alone it would have false gaps.
- */
-function recheckArchiveAsOne(
-  found: ReadonlyMap<CheckedStream, readonly LocatedCheckFinding[]>,
-  check: (stream: CheckedStream) => readonly LocatedCheckFinding[],
-): readonly LocatedCheckFinding[] {
-  const unnamed = [...found.keys()].filter(({ name }) => name === undefined);
-  const [, other] = unnamed.filter((stream) => stream.hasFound(signsOfMixing));
-  const areParts = unnamed.filter((stream) => stream.hasFound(['late-start'])).length > maxHsms;
-  const [first] = unnamed;
-  const combined = first && (areParts || other) && CheckedStream.combine(unnamed, first.run);
-  const together = combined && check(combined);
-  if (together === undefined || !(areParts || combined?.hasFound(['mixed-streams'])))
-    return [...found.values()].flat();
-  const named = [...found].flatMap(([{ name }, findings]) => (name === undefined ? [] : findings));
-  return [...named, ...together];
 }
 
 /** Adds each event of a batch to its stream. */

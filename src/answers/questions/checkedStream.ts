@@ -54,6 +54,12 @@ export class CheckedStream {
     return all;
   }
 
+  /** Visits the events in the order in which they were added. */
+  forEachRow(visit: (batch: EventBatch, row: number) => void): void {
+    for (const { batch, rows } of this.pieces)
+      for (const row of rows ?? Array(batch.length).keys()) visit(batch, row);
+  }
+
   add(batch: EventBatch): void {
     this.pieces.push({ batch, rows: undefined });
   }
@@ -162,7 +168,8 @@ interface LocatedLog {
 }
 
 function indexPiece({ batch, rows }: Piece, series: LogSeries, spill: TextSpill): LocatedLog {
-  if (rows === undefined) return { log: batch.log, originOf: (row) => batch.origin(row) };
+  if (rows === undefined || rows.length === batch.length)
+    return { log: batch.log, originOf: (row) => batch.origin(row) };
   assertMemory();
   const texts = new JoinedTexts(
     rows.map((row) => batch.eventText(row)),
