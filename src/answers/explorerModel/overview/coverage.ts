@@ -44,6 +44,8 @@ export function describeCoverage(
   };
   const span = hasEvents ? formatSpan(facts, hsms, search.time) : '';
   if (span !== '') addBrief(span);
+  if (format.zone !== undefined)
+    notes.push({ ...plainNote(l10n.t('{0} time', format.zone)), isBrief: true });
   if (hasEvents && !reading.isReading) {
     if (record === undefined) addBrief(l10n.t('Looking for missing events…'));
     else if (!record.isMixed)

@@ -82,6 +82,17 @@ describe('the explorer', () => {
     assert.deepEqual(summariseSearch('is:failed since:2026-03-02T08:00Z'), [2, 2, false]);
   });
 
+  it('names a local time zone beside the tabs, where every view shows it', () => {
+    const model = emptyExplorer(smallCluster());
+    const briefTexts = (): readonly string[] =>
+      atOnce(model.search('')).coverage.notes.flatMap(({ content, isBrief }) =>
+        isBrief ? textOf(content) : [],
+      );
+    assert.deepEqual(briefTexts(), []);
+    model.setZone('Pacific/Honolulu');
+    assert.deepEqual(briefTexts(), ['Pacific/Honolulu time']);
+  });
+
   it('describes even a malformed event in its row @slow', () => {
     const beyondDates =
       'Time: 01/01/26 00:00:00.0, usecs:9000000000000000000\nOpcode : CN_LOGIN (0xd)';
