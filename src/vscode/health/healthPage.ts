@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { formatLength } from '../../cluster/phrases';
 import { formatList } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import {
@@ -8,7 +9,7 @@ import {
   type Metric,
   computeRates,
 } from '../../log/reference/metrics';
-import { hourMs, type MsRange, msToSeconds } from '../../log/time/units';
+import { hourMs, minuteMs, type MsRange, msToSeconds, msToUsecs } from '../../log/time/units';
 import { estimateAlarmTimes } from '../../sources/model/alarms';
 import type {
   ClusterMetrics,
@@ -58,6 +59,7 @@ export function buildHealthPage(parts: HealthPageParts): HealthPage {
       !onNewerType &&
       !series.some(({ metric }) => metric === name),
   );
+  const shown = all.filter((metric) => !unpublished.includes(metric));
   return {
     title: printable(parts.title),
     summary: parts.summary,
@@ -66,9 +68,8 @@ export function buildHealthPage(parts: HealthPageParts): HealthPage {
     to: parts.range.to,
     hsms: hsms.map((hsm) => printable(hsm)),
     notes: parts.notes.map((note) => printable(note, Infinity)),
-    charts: all
-      .filter((metric) => !unpublished.includes(metric))
-      .map((metric) => buildChart(metric, series, hsms, parts)),
+    charts: shown.map((metric) => buildChart(metric, series, hsms, parts)),
+    resolution: describeResolution(shown, parts.metrics?.periodMs),
     footnotes: [
       ...describeUnpublished(unpublished),
       ...groupAlarms(parts.alarms).map(describeAlarm),
@@ -76,9 +77,25 @@ export function buildHealthPage(parts: HealthPageParts): HealthPage {
   };
 }
 
+function describeResolution(shown: readonly Metric[], periodMs = minuteMs): string {
+  if (periodMs <= minuteMs) return '';
+  const sentences = [
+    l10n.t('Each point is the highest value in {0}.', formatLength(msToUsecs(periodMs))),
+  ];
+  const lowest = shown.filter(({ statistic }) => statistic === 'Minimum');
+  if (lowest.length > 0)
+    sentences.push(l10n.t('For “{0}”, it is the lowest.', formatTitles(lowest)));
+  if (shown.some(({ isCounter }) => isCounter)) sentences.push(l10n.t('Traffic is an average.'));
+  return sentences.join(' ');
+}
+
+function formatTitles(some: readonly Metric[]): string {
+  return formatList(some.map(({ title }) => l10n.t(title)));
+}
+
 function describeUnpublished(unpublished: readonly Metric[]): readonly string[] {
   if (unpublished.length === 0) return [];
-  const titles = formatList(unpublished.map(({ title }) => l10n.t(title)));
+  const titles = formatTitles(unpublished);
   return [l10n.t('Not shown, because {0} does not publish them: {1}.', newerHsmType, titles)];
 }
 

@@ -117,6 +117,8 @@ export interface HealthPage extends MsRange {
   readonly span: HealthSpan;
   readonly hsms: readonly string[];
   readonly charts: readonly MetricChart[];
+  /** Says what a point stands for, if that is more than a minute. Otherwise it is empty. */
+  readonly resolution: string;
   /** Messages about what could not be loaded and what to do. */
   readonly notes: readonly string[];
   /** Below the charts: the metrics that have none, and the state of each alarm. */

@@ -5,7 +5,7 @@ import type { MetricChart, HealthStrings } from './messages';
 import { renderHtmlTable } from './table';
 import { formatThresholds, summariseSeries, formatChartTime, formatChartValue } from './values';
 
-/** A chart's content as tables, for screen readers and exact values. */
+/** A chart's content as tables, for screen readers and for the values as numbers. */
 export function renderMetricTables(
   chart: MetricChart,
   strings: HealthStrings,

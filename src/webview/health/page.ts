@@ -61,6 +61,7 @@ class Page {
   private readonly rangeBar = element('div', { class: 'range', hidden: '' });
   private readonly grid = element('div', { class: 'grid column' });
   private readonly legend = element('ul', { class: 'legend' });
+  private readonly resolution = element('p', { class: 'resolution' });
   private readonly footnotes = element('div', { class: 'footnotes' });
   private readonly table = element('div', { class: 'tables' });
   private readonly live = element('div', { class: 'said', 'aria-live': 'polite' });
@@ -110,7 +111,7 @@ class Page {
     );
     this.toolbar.zones.show(this.format.zone);
     this.over.append(this.lanes, this.rangeBar);
-    this.plots.append(this.over, this.legend, this.grid, this.footnotes);
+    this.plots.append(this.over, this.legend, this.resolution, this.grid, this.footnotes);
     document.body.replaceChildren(
       element('main', {}, ...this.toolbar.roots, this.notes, this.plots, this.table, this.live),
     );
@@ -187,6 +188,7 @@ class Page {
     this.rangeBar.hidden = true;
     this.toolbar.show(page);
     this.showNotes(page.notes);
+    this.resolution.textContent = page.resolution;
     this.footnotes.replaceChildren(...page.footnotes.map((text) => element('p', {}, text)));
     this.showLegend();
     const host: MetricChartHost = {
@@ -319,6 +321,7 @@ class Page {
       ...(events && !this.areEventsUnknown
         ? [renderEventTable(events, strings, format, (row) => this.send({ type: 'open', row }))]
         : []),
+      this.resolution.cloneNode(true),
       ...page.charts.map((chart) => renderMetricTables(chart, strings, format)),
     );
   }

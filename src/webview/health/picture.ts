@@ -52,7 +52,9 @@ export function drawPicture(parts: PictureParts): string {
   context.font = theme.font;
   const widthOf = (text: string): number => context.measureText(text).width;
   const fits = (text: string): boolean => widthOf(text) <= contentWidth;
-  const summary = wrapAtSpaces(`${page.summary.sentence} ${page.summary.caveat}`, fits);
+  const summary = [`${page.summary.sentence} ${page.summary.caveat}`, page.resolution]
+    .filter((text) => text !== '')
+    .flatMap((text) => wrapAtSpaces(text, fits));
   const notes = [...summary, ...parts.notes.flatMap((note) => wrapAtSpaces(note, fits))];
   const keys = layOutLegend(page.hsms, contentWidth, widthOf);
   const timelineTop = margin + lineHeight * (1 + notes.length);

@@ -504,6 +504,15 @@ describe("the health view's page in a browser of its own", function () {
     assert.deepEqual((await view.sent()).at(-1), { type: 'span', span: 'day' });
   });
 
+  it('says above the charts and the tables what a point stands for', async () => {
+    const resolution = 'Each point is the highest value in 2 hours.';
+    await view.send({ type: 'page', page: { ...quiet, resolution } });
+    const shown = view.page.getByText(resolution).filter({ visible: true });
+    assert.equal(await shown.count(), 1);
+    await showTab('Table');
+    assert.equal(await shown.count(), 1);
+  });
+
   it('labels all time axes alike, in the chosen time zone, and counts with whole numbers', async () => {
     await view.page.close();
     await open('dark', 'Asia/Kolkata');

@@ -21,6 +21,17 @@ describe('the page of a health view', () => {
     ]);
   });
 
+  it('says what a point stands for, unless that is one minute', () => {
+    const range = { from: 0, to: 600 * minuteMs };
+    const metrics = { range, periodMs: 120 * minuteMs, series: [], unread: [], notes: [] };
+    assert.equal(
+      pageOf([], { metrics }).resolution,
+      'Each point is the highest value in 2 hours. For “Users that can be added”, it is the lowest. Traffic is an average.',
+    );
+    assert.doesNotMatch(pageOf([], { metrics, hsmType: 'hsm2m.medium' }).resolution, /Traffic/);
+    assert.equal(pageOf([]).resolution, '');
+  });
+
   it('draws no line over a gap, nor where an HSM was replaced', () => {
     const { timesSeconds, series } = chart(
       pageOf([
