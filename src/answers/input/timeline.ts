@@ -25,8 +25,6 @@ export interface TimelineOptions {
   readonly duplicates: 'drop' | 'keep';
   /** Defaults to all events. */
   readonly search?: Search | undefined;
-  /** Keep only this many of the newest events. */
-  readonly newest?: number | undefined;
 }
 
 /**
@@ -77,7 +75,7 @@ export function* findRowsByLog(
 export function* mergeLogsByTime(
   logs: readonly NamedLog[],
   rows: readonly Uint32Array[],
-  { duplicates, newest = Infinity }: TimelineOptions,
+  { duplicates }: TimelineOptions,
 ): Steps<EventOrder> {
   const length = rows.reduce((sum, own) => sum + own.length, 0);
   const all = { length, logs: new Uint32Array(length), rows: new Int32Array(length) };
@@ -99,8 +97,7 @@ export function* mergeLogsByTime(
     if (named === undefined) throw new RangeError(`no entry ${one}`);
     return tieKeyOf(named.log.table, all.rows[one] ?? 0, named.name);
   };
-  const sorted = yield* orderByTime(times, (one, other) => compareTies(keyOf(one), keyOf(other)));
-  const order = sorted.subarray(Math.max(0, length - newest));
+  const order = yield* orderByTime(times, (one, other) => compareTies(keyOf(one), keyOf(other)));
   return {
     length: order.length,
     logs: new Uint32Array(order.length).map((_, at) => all.logs[order[at] ?? 0] ?? 0),
