@@ -72,7 +72,12 @@ function compareWithEntry(
   { context }: Verdict,
 ): Alert {
   const { finding, reported } = report;
-  const seen = { throughUsecs: endUsecs + 1, covers: before.covers, isBaseline: true };
+  const seen = {
+    throughUsecs: endUsecs + 1,
+    lastUsecs: before.lastUsecs,
+    covers: before.covers,
+    isBaseline: true,
+  };
   const news = listNews(seen, [finding.plain], context);
   const novelty = news.length > 0 ? 'updated' : judgeNovelty(finding.plain, reported, before);
   const { refusals } = before.covers ?? {};

@@ -55,3 +55,8 @@ export interface InclusiveUsecsRange {
 
 /** Rounded up. A date without a year is taken to be at most this far from a known one. */
 export const halfYearMs = 183 * dayMs;
+
+/** Drops the microseconds of a time, as CloudWatch does. Both in Unix µs. */
+export function floorToMs(usecs: number): number {
+  return msToUsecs(Math.floor(usecsToMs(usecs)));
+}

@@ -1,3 +1,4 @@
+import { floorToMs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
 import { lastingLevelOf, findingStartUsecs, type Finding } from '../detect/finding';
 import { isSerious, rankOf, incidentIdUsecs, type ReviewCounts, type Level } from '../rules/rule';
@@ -27,8 +28,9 @@ export type Novelty = 'new' | 'updated' | 'unchanged';
  * As after a review, it counts as updated only with a further occasion or a higher level.
  */
 export function judgeNovelty(finding: Finding, now: BaselineEntry, before: BaselineEntry): Novelty {
+  // The baseline may have had the same event from a query, without its microseconds.
   const hasRecurred =
-    now.lastUsecs > before.lastUsecs &&
+    floorToMs(now.lastUsecs) > before.lastUsecs &&
     !isOfRefusals(finding) &&
     (now.throughUsecs ?? 0) > (before.throughUsecs ?? Infinity);
   const hasRisen = rankOf(now.level) > rankOf(before.level);

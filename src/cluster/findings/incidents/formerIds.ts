@@ -2,7 +2,7 @@
  * Guesses the ids that an incident had in earlier audits, where it may have had fewer findings or
  * another first event.
  */
-import { secondUsecs } from '../../../log/time/units';
+import { floorToMs, secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
 import { listInvolved, findingStartUsecs, type Finding } from '../detect/finding';
 import { incidentIdUsecs, type Review } from '../rules/rule';
@@ -41,7 +41,8 @@ export function listPossibleIds(
       }
     }
     const ids = [finding, { ...finding, content: '' }].map((one) => idFromFinding(one, context));
-    return [...ids, ...times.map((time) => idFromTime(time))];
+    // Up to version 0.15.2, a query's row could begin an incident beside its own event. It has only milliseconds.
+    return [...ids, ...[...times, ...times.map(floorToMs)].map((time) => idFromTime(time))];
   };
   return distinct(findings.flatMap(idsOf));
 }

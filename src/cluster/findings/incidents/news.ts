@@ -20,6 +20,7 @@ import {
   uncutRowsOf,
   type FootprintKind,
 } from './coverage';
+import { listRepeatedCommands } from './repeatedCommands';
 
 /** Work follows the week, so a rate is measured over at least this long. */
 const rateWindowUsecs = weekUsecs;
@@ -32,6 +33,8 @@ export interface SeenExtent {
   /** Whether `throughUsecs` is only the start of the last occasion, as version 0.1.0 wrote it. */
   readonly isStart?: boolean | undefined;
   readonly isBaseline?: boolean;
+  /** For a baseline: the last event that it has of the finding, Unix µs. */
+  readonly lastUsecs?: number;
 }
 
 /** Lists what is new in some findings since they were seen, in phrases such as `keys 7 and 8`. */
@@ -42,7 +45,7 @@ export function listNews(
 ): readonly string[] {
   const growth = new Growth(seen, findings, context);
   const wrappingKeys = growth.newValues('wrappingKeys');
-  return [
+  const news = [
     growth.describeKeys(),
     wrappingKeys.length > 0 && l10n.t('wrapping with {0}', formatKeyIds(wrappingKeys)),
     growth.describeUsers(),
@@ -52,6 +55,8 @@ export function listNews(
     growth.describeRefusals(),
     growth.describeRetention(),
   ].filter((phrase) => phrase !== false);
+  const repeated = news.length > 0 ? 0 : growth.countRepeated();
+  return repeated > 0 ? [pluralise(repeated, '1 more command', '{0} more commands')] : news;
 }
 
 /** Divides the rows of findings into seen and unseen. Each `describe` method returns false if nothing is new. */
@@ -72,15 +77,19 @@ class Growth {
     this.before = new Footprint(context);
     this.after = new Footprint(context);
     for (const finding of findings) {
-      const through =
-        seen.isStart === true
-          ? findLegacyReviewEnd(finding, seen.throughUsecs, context)
-          : seen.throughUsecs;
+      const through = this.findSeenEnd(finding);
       const hasRepeats = laterRowsOf(finding).length > 0;
       this.addOwnRows(finding, through, hasRepeats);
       if (hasRepeats) this.addRepeats(finding, through);
     }
     this.counts = seen.covers && countCovered(findings, context);
+  }
+
+  private findSeenEnd(finding: Finding): number {
+    const { isStart, throughUsecs } = this.seen;
+    return isStart === true
+      ? findLegacyReviewEnd(finding, throughUsecs, this.context)
+      : throughUsecs;
   }
 
   private addOwnRows(finding: Finding, through: number, hasRepeats: boolean): void {
@@ -116,6 +125,14 @@ class Growth {
     return [...this.after[kind]].filter((value) => !this.before[kind].has(value));
   }
 
+  /** Several findings may report the same command. */
+  countRepeated(): number {
+    const rows = this.findings.flatMap((one) =>
+      listRepeatedCommands(one, this.findSeenEnd(one), this.seen.lastUsecs, this.context),
+    );
+    return distinct(rows.map(({ event }) => event)).length;
+  }
+
   describeKeys(): string | false {
     const ids = this.newValues('keys');
     return ids.length > 0 ? formatKeyIds(ids) : this.describeLate('keys', 'further keys ({0})');
@@ -131,9 +148,13 @@ class Growth {
     return names.length === 1 ? l10n.t('user {0}', formatNames(names)) : formatUsers(names, false);
   }
 
-  /** Up to version 0.5.0, HSMs whose ids were missed could hide all senders. Naming those is no news. */
+  /**
+   * Earlier versions lost senders, and naming those is no news. Up to 0.5.0, HSMs whose ids were missed could hide
+   * them all. Up to 0.15.2, so could the rows of a query that repeated events of the log.
+   */
   private get hadNoSenders(): boolean {
-    const { hsms, formerNames } = this.context.facts.record;
+    const { hsms, formerNames, logs } = this.context.facts.record;
+    if (logs.some(({ repeats }) => repeats !== undefined)) return true;
     const wasUnnamed = hsms.some(({ name }) => formerNames.sourcesOf(name).length > 0);
     return wasUnnamed && this.seen.covers?.users === undefined;
   }

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { actionsIn } from '../activity/tables/actionTable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
+import { floorToMs } from '../../../log/time/units';
 import { toEventRef, type EventRef } from '../../record/recordLog';
 import type { HsmGap } from '../../record/tables/hsms';
 import { toStep, type IncidentStep, type Wording } from '../activity/wording';
@@ -20,7 +21,7 @@ import type { Exception, Level, Review, Rule } from '../rules/rule';
 import { guidanceOf, formatLevelCounts } from '../rules/ruleWording';
 import { tableSchemas } from '../rules/tableSchemas';
 import { escapeWildcards, type Where } from '../rules/values';
-import { distinct, endUsecsOf } from '../../series';
+import { distinct, endUsecsOf, startUsecsOf } from '../../series';
 
 /** The most values that a subject lists for one column. */
 const maxSubjects = 20;
@@ -81,11 +82,20 @@ export class DescribedFinding implements IncidentStep {
     return JSON.stringify([rule.id, isDated ? rows[0]?.timeUsecs : undefined, subject]);
   }
 
-  /** Its identity under each of the other rules that found the same, or in a baseline of version 0.4.0. */
+  /**
+   * Its identity under each of the other rules that found the same, or in a baseline of version 0.4.0. Up to
+   * version 0.15.2, it could also begin with a query's row, which repeated its first event in whole milliseconds.
+   */
   get otherIdentities(): readonly string[] {
     if (this.plain.content) return [this.identityByName];
-    return (this.plain.aliases ?? []).map(({ rule, timeUsecs }) =>
-      JSON.stringify([rule, timeUsecs, undefined]),
+    const { aliases = [], whole = this.plain, rule } = this.plain;
+    const own = this.isState ? [] : [{ rule: rule.id, timeUsecs: startUsecsOf(whole.rows) }];
+    const ofRows = [...own, ...aliases].flatMap((one) => {
+      const timeUsecs = floorToMs(one.timeUsecs);
+      return timeUsecs === one.timeUsecs ? [] : { ...one, timeUsecs };
+    });
+    return [...aliases, ...ofRows].map((one) =>
+      JSON.stringify([one.rule, one.timeUsecs, undefined]),
     );
   }
 

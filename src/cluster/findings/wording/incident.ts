@@ -12,6 +12,7 @@ import { byTime, distinct, once } from '../../series';
 import { buildAdvice } from './advice';
 import type { DescribedFinding } from './describedFinding';
 import { buildHeadline, describeLockout } from './headlines';
+import { describeJobExceptions } from './jobExceptions';
 import { buildIncidentStory } from './story';
 import { groupTopics } from './topics';
 import { findIncidentEdges, type UnreadEdges } from './unreadEdges';
@@ -123,6 +124,11 @@ export class Incident implements ReviewState {
   /** What to do; empty if its rule does not say. */
   get advice(): string {
     return buildAdvice(this.topics(), this.context.facts);
+  }
+
+  /** How to accept it if it is a new job; empty if it does not look like one. */
+  get jobAdvice(): string {
+    return describeJobExceptions(this.findings, this.context);
   }
 
   /** Empty for an outage: that a change was planned does not excuse the failures that followed it. */

@@ -43,6 +43,7 @@ export function buildIncidentFooter(incident: Incident): IncidentFooter {
       ? { label: l10n.t('What to do'), text: advice }
       : { label: l10n.t('Reviewed'), text: formatReview(review) },
     { label: l10n.t('Could be innocent'), text: innocent },
+    { label: l10n.t('If it is a new job'), text: review ? '' : incident.jobAdvice },
     { label: l10n.t('Earlier review'), text: lapsedReview ? formatReview(lapsedReview) : '' },
   ];
   return {

@@ -113,7 +113,7 @@ describe('an audit with a baseline', () => {
     Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace(from, to), text]));
   const oneExport = (cluster: SimulatedCluster): void => exportKeys(cluster, [7], 77);
 
-  it('exits with 1 when another key is exported within the hour, and names that key', async () => {
+  it('exits with 1 when the same key or another is exported within the hour, and says which', async () => {
     const cluster = play(oneExport);
     const last = (await audit(filesOf(cluster), '--format', 'sarif')).stdout;
     const exportAndAudit = (key: number): Promise<Outcome> => {
@@ -121,7 +121,9 @@ describe('an audit with a baseline', () => {
       exportKeys(cluster, [key], 77);
       return audit({ ...filesOf(cluster), last }, '--baseline', 'last', '--fail-on', 'high');
     };
-    assert.equal((await exportAndAudit(7)).code, 0);
+    const again = await exportAndAudit(7);
+    assert.equal(again.code, 1);
+    assert.match(again.stdout, /^New since the baseline, in 2026\S+: 1 more command\.$/m);
     const { code, stdout } = await exportAndAudit(8);
     assert.equal(code, 1);
     assert.match(stdout, /^New since the baseline, in 2026\S+: key 8\.$/m);

@@ -90,11 +90,11 @@ describe('a command after a review', () => {
     ]),
   );
 
-  it('is new if it exports another key, or uses another wrapping key', () => {
+  it('is new if it exports the same key again or another key, or uses another wrapping key', () => {
     const { news, old } = exportSteps();
     assert.deepEqual(
       [news([0, 1]), news([0, 2]), news([0, 3])],
-      [[], [`key ${old[2]}`], [`wrapping with key ${old[2]}`]],
+      [['1 more command'], [`key ${old[2]}`], [`wrapping with key ${old[2]}`]],
     );
   });
 
@@ -106,7 +106,7 @@ describe('a command after a review', () => {
     );
   });
 
-  it('is covered if it uses a newly generated wrapping key, but only in a family of accounts', () => {
+  it('is only a repeat if it uses a newly generated wrapping key in a family of accounts', () => {
     const { news, context } = exportSteps();
     const family = asFamily(context);
     assert.deepEqual(
@@ -115,8 +115,8 @@ describe('a command after a review', () => {
         news([6, 7]),
         news([6, 8], {}, family),
         news([1, 3], {}, family),
-      ].map(({ length }) => length),
-      [0, 1, 1, 1],
+      ].map(([phrase]) => phrase?.replace(/ key \d+/, '')),
+      ['1 more command', 'wrapping with', 'wrapping with', 'wrapping with'],
     );
   });
 
@@ -187,7 +187,7 @@ describe('a command after a review', () => {
     ]);
     assert.deepEqual(
       [news([0, 1]), news([0, 2]), news([0, 1], {}, asFamily(context))],
-      [['user bob'], ['user carol', 'the admin role'], []],
+      [['user bob'], ['user carol', 'the admin role'], ['1 more command']],
     );
   });
 

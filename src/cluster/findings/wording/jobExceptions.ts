@@ -1,0 +1,81 @@
+/** A job that works all the time reopens every review until it is routine, so its incident names an exception. */
+import * as l10n from '@vscode/l10n';
+import { groupBy } from '../../../log/collections/maps';
+import { jsonString } from '../../../log/export/jsonText';
+import { formatUtcDay } from '../../../log/time/moments';
+import { dayUsecs } from '../../../log/time/units';
+import { formatLength } from '../../phrases';
+import {
+  byTime,
+  endUsecsOf,
+  firstOfEach,
+  itemTimesUsecs,
+  lengthOf,
+  startUsecsOf,
+} from '../../series';
+import type { AuditContext } from '../activity/auditContext';
+import type { ActionRow } from '../activity/tables/actionTable';
+import { listRepeatable } from '../incidents/repeatedCommands';
+import { isSerious } from '../rules/rule';
+import type { Where } from '../rules/values';
+import { buildWhere, type DescribedFinding } from './describedFinding';
+
+/** Fewer commands are no job. */
+const minCommands = 10;
+/** An exception for a job with more keys or users than this does not name them. */
+const maxValues = 20;
+const exceptionDays = 90;
+
+/** Says which exceptions accept the commands that look like a new job; empty if none do. */
+export function describeJobExceptions(
+  findings: readonly DescribedFinding[],
+  context: AuditContext,
+): string {
+  const commands = findings
+    .filter(({ level }) => isSerious(level))
+    .flatMap(({ rule, plain }) =>
+      listRepeatable(plain).map((row) => ({
+        rule: plain.alsoExcusedBy ?? rule.id,
+        row,
+      })),
+    );
+  const jobs = groupBy(commands, ({ rule, row }) => `${rule} ${row.opcode} ${row.by}`);
+  const exceptions = [...jobs.values()].flatMap((job) => {
+    const rows = firstOfEach(
+      job.map(({ row }) => row),
+      ({ event }) => event,
+    ).toSorted(byTime);
+    const where = isNewJob(rows, context) ? buildJobWhere(rows) : {};
+    // Without either, it would excuse everyone's work on every key.
+    if (!('by' in where || 'key' in where)) return [];
+    const since = formatUtcDay(startUsecsOf(rows));
+    const until = formatUtcDay(endUsecsOf(rows) + exceptionDays * dayUsecs);
+    return jsonString({ rule: job[0].rule, where, reason: l10n.t('Planned'), since, until });
+  });
+  if (exceptions.length === 0) return '';
+  return l10n.t(
+    'It reopens every review until it has run for {0}. To accept it, add this to the exceptions in the rules file: {1}',
+    formatLength(context.thresholds.routineSpan),
+    exceptions.join(', '),
+  );
+}
+
+/** Whether commands have gone on for a while, have not stopped, and are not yet routine. */
+function isNewJob(rows: readonly ActionRow[], context: AuditContext): boolean {
+  const { occasionPause } = context.thresholds;
+  if (rows.length < minCommands || lengthOf(rows) < occasionPause / 2) return false;
+  const longestPause = Math.max(occasionPause, (2 * lengthOf(rows)) / rows.length);
+  const isGoingOn = context.facts.endUsecs - endUsecsOf(rows) <= longestPause;
+  return isGoingOn && !context.isRegular(itemTimesUsecs(rows));
+}
+
+/** Names what a job uses again and again. A key that it used once may be a theft among its work, and stays open. */
+function buildJobWhere(rows: readonly ActionRow[]): Where {
+  const steady = (['key', 'wrappingKey', 'user'] as const).flatMap((column) => {
+    const uses = [...groupBy(rows, (row) => row.value(column)).values()];
+    const repeated = uses.filter(({ length }) => length > 1).flat();
+    const isSteady = 2 * repeated.length >= rows.length;
+    return isSteady ? Object.entries(buildWhere(repeated, [column], maxValues)) : [];
+  });
+  return { ...buildWhere(rows, ['by', 'opcode'], 1), ...Object.fromEntries(steady) };
+}
