@@ -29,6 +29,17 @@ export function formatUnnumbered(blind: BlindStretches): string | undefined {
   return l10n.t(sentence, formatHsmNames(names));
 }
 
+/** Says that an answer about an inclusive time range may lack events that have lapsed; undefined if none has. */
+export function formatLapseCaveat(
+  blind: BlindStretches,
+  fromUsecs: number,
+  toUsecs: number,
+): string | undefined {
+  return blind.hasLapse(fromUsecs, toUsecs)
+    ? l10n.t('Some events expired before they were cached, so this may be incomplete.')
+    : undefined;
+}
+
 /** Names who sent a command, at the start of a sentence. */
 export function formatSender(name: string | undefined): string {
   return name === undefined ? l10n.t('Someone') : formatName(name);

@@ -5,16 +5,22 @@
 import * as l10n from '@vscode/l10n';
 import type { UsecsRange } from '../log/time/units';
 
-/** The times that a view has not read of a cluster's logs. All times are Unix µs. */
+/** The times that were not read of a cluster's logs. All times are Unix µs. */
 export class UnreadTimes {
   /** Oldest first, without overlaps. */
-  private readonly ranges: UsecsRange[] = [];
+  readonly ranges: readonly UsecsRange[];
 
-  constructor(ranges: readonly UsecsRange[] = []) {
+  /** @param mayBeLoaded whether a view has only loaded a part, rather than all that is left */
+  constructor(
+    ranges: readonly UsecsRange[] = [],
+    private readonly mayBeLoaded = true,
+  ) {
+    const merged: UsecsRange[] = [];
     for (const { from, to } of ranges.toSorted((one, other) => one.from - other.from)) {
-      const joined = from <= (this.ranges.at(-1)?.to ?? NaN) ? this.ranges.pop() : undefined;
-      this.ranges.push({ from: joined?.from ?? from, to: Math.max(to, joined?.to ?? to) });
+      const joined = from <= (merged.at(-1)?.to ?? NaN) ? merged.pop() : undefined;
+      merged.push({ from: joined?.from ?? from, to: Math.max(to, joined?.to ?? to) });
     }
+    this.ranges = merged;
   }
 
   get isEmpty(): boolean {
@@ -46,6 +52,7 @@ export class UnreadTimes {
 
   /** The longest part of a range that was read without a break, in µs. */
   longestReadPart(fromUsecs: number, toUsecs: number): number {
+    if (this.isEmpty) return Math.max(0, toUsecs - fromUsecs);
     const parts = this.readParts(fromUsecs, toUsecs);
     return parts.reduce((longest, { from, to }) => Math.max(longest, to - from), 0);
   }
@@ -60,6 +67,7 @@ export class UnreadTimes {
 
   /** Keeps the times that were read, and moves the earlier ones across the unread ranges, to measure a rate. */
   closeHoles(times: Float64Array): Float64Array {
+    if (this.isEmpty) return times;
     const read = times.filter((time) => !this.has(time));
     const holes = this.ranges.filter(({ to }) => to <= (read.at(-1) ?? -Infinity));
     return read.map((time) =>
@@ -74,11 +82,15 @@ export class UnreadTimes {
 
   /** Limits a phrase to the loaded events, unless all of its inclusive range was read. */
   limit(phrase: string, fromUsecs = -Infinity, toUsecs = Infinity): string {
-    return this.overlaps(fromUsecs, toUsecs) ? l10n.t('{0} in the loaded part', phrase) : phrase;
+    if (!this.overlaps(fromUsecs, toUsecs)) return phrase;
+    return l10n.t(
+      this.mayBeLoaded ? '{0} in the loaded part' : '{0} in the time that was read',
+      phrase,
+    );
   }
 
   /** What to call the events in the middle of a sentence about what they lack. */
   get logName(): string {
-    return this.isEmpty ? l10n.t('the log') : l10n.t('the loaded part');
+    return this.isEmpty || !this.mayBeLoaded ? l10n.t('the log') : l10n.t('the loaded part');
   }
 }

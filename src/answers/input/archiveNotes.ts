@@ -1,6 +1,7 @@
 /** Says what the folder of `--cache` lacks, in the same words with and without the service. */
 import * as l10n from '@vscode/l10n';
 import { formatSome } from '../../cluster/phrases';
+import type { LapsedTime } from '../../cluster/record/lapses';
 import type { ExpiredTime } from '../../cluster/record/recordLog';
 import { distinct } from '../../cluster/series';
 import { printable } from '../../log/text/printable';
@@ -93,7 +94,7 @@ function lapseMessages(lapses: readonly Lapse[]): readonly string[] {
       formatSecond(range.to),
     ),
   );
-  return [...certain, ...possible];
+  return [...distinct(certain), ...possible];
 }
 
 export function formatSecond(timeMs: number): string {
@@ -105,6 +106,11 @@ export function formatStreams(names: readonly string[]): string {
     distinct(names).sort(),
     (name) => printable(name, 64) || l10n.t('an unnamed stream'),
   );
+}
+
+export function toExpiredTime({ stream: hsm, gap, lastSequence, ...range }: Lapse): LapsedTime {
+  const inGapUsecs = gap && msToUsecs((gap.from + gap.to) / 2);
+  return { hsm, lastSequence, ...toUsecsRange(range), inGapUsecs, isLapse: true };
 }
 
 /** The times of which the log says nothing about an HSM. A deleted stream may have had more events than were cached. */
@@ -119,12 +125,7 @@ export function findExpiredTimes(
       ...toUsecsRange(range),
       inGapUsecs: msToUsecs((range.from + range.to) / 2),
     })),
-    ...lapses.map(({ stream: hsm, gap, lastSequence, ...range }) => ({
-      hsm,
-      lastSequence,
-      ...toUsecsRange(range),
-      inGapUsecs: gap && msToUsecs((gap.from + gap.to) / 2),
-    })),
+    ...lapses.map(toExpiredTime),
     ...deleted.map(({ stream: hsm, lastEventTime, seenAtMs }) => ({
       hsm,
       ...toUsecsRange({ from: lastEventTime, to: seenAtMs }),

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatUnnumbered } from '../../cluster/phrases';
 import { restrictToCluster } from '../../cluster/record/names/keyStore';
-import type { BlindStretch } from '../../cluster/record/blindStretches';
+import { type BlindStretch, toUnreadStretches } from '../../cluster/record/blindStretches';
 import { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { ClusterRecords } from '../../cluster/record/clusterRecords';
 import type { RecordLog } from '../../cluster/record/recordLog';
@@ -67,7 +67,7 @@ export class LogSet {
   listUnread(
     unread: readonly UsecsRange[] = this.logs.flatMap((log) => log.unread ?? []),
   ): readonly BlindStretch[] {
-    const stretches = unread.map(({ from, to }): BlindStretch => ({ from, to, cause: 'unread' }));
+    const stretches = toUnreadStretches(unread);
     if (this.logs.some((log) => listUnreadReasons(log).length > 0))
       stretches.push({ from: -Infinity, to: Infinity, cause: 'unread-file' });
     return stretches;

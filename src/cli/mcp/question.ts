@@ -110,6 +110,7 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
       missingEvents: isCounted ? String(countMissingEvents(record.gaps)) : null,
       isFullyRead:
         faults.length === 0 &&
+        record?.blind.holes.isEmpty !== false &&
         all.every((one) => !noteKinds[one.code].exitCode && !faultOfNote(one)),
       readAt: new Date(timeMs).toISOString(),
     },

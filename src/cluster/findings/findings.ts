@@ -11,6 +11,7 @@ import { applyConditions } from './detect/conditions';
 import { findRecentSilence } from './detect/departures/recentSilence';
 import { runDetectors } from './detect/detection';
 import { observeEmptyStreams } from './detect/events/emptyStreams';
+import { findLapseFaults } from './detect/events/lapsedGaps';
 import { reportFaults } from './detect/faultFindings';
 import { isNotable, isOpen, type Finding } from './detect/finding';
 import { applyFloors } from './detect/floors';
@@ -65,6 +66,7 @@ export function* buildVerdict(
   const reviews = given.reviews?.filter((review) => isOfCluster(review, ids)) ?? [];
   const rules = { ...given, reviews, rules: given.rules.filter(hasInput) };
   const context = yield* readContext(facts, rules, readAtUsecs);
+  facts.faults = [...facts.faults, ...(yield* findLapseFaults(context))];
   // An HSM that is in service now need not have been so in a period that has ended.
   const { streams } = scope;
   if (streams && streams.readAtUsecs < to && !isPart && unreadFromUsecs === Infinity)

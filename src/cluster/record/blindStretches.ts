@@ -12,8 +12,9 @@ import type { Hsm, HsmGap } from './tables/hsms';
  * - `no-sequence`: the events have no sequence numbers, so nothing would show that some are missing
  * - `unread-file`: a file could not be read in full, and may be the log of another HSM
  * - `unread`: the time was not read, or only searched
+ * - `lapse`: its events expired before a cache had fetched them
  */
-const causes = ['no-sequence', 'unread-file', 'unread'] as const;
+const causes = ['no-sequence', 'unread-file', 'unread', 'lapse'] as const;
 
 export type BlindCause = (typeof causes)[number];
 
@@ -22,6 +23,8 @@ export interface BlindStretch extends UsecsRange {
   /** Undefined if it is not of one HSM. */
   readonly hsm?: string | undefined;
   readonly cause: BlindCause;
+  /** For a lapse: the gap that it lies in. It leaves none if its HSM then restarted or ended. */
+  readonly gap?: HsmGap | undefined;
 }
 
 /**
@@ -44,6 +47,8 @@ interface ReplayedHsms {
 export class BlindStretches {
   /** The times whose events are known to be left out, for totals, rates and pauses. */
   readonly holes: UnreadTimes;
+  /** Those of them that can still be read. A gap there need not be missing events. */
+  readonly unloaded: UnreadTimes;
   private readonly stretches: readonly BlindStretch[];
   private witnessed: UnreadTimes | undefined;
 
@@ -52,7 +57,9 @@ export class BlindStretches {
     stretches: readonly BlindStretch[],
   ) {
     this.stretches = causes.flatMap((cause) => stretches.filter((one) => one.cause === cause));
-    this.holes = new UnreadTimes(this.causedBy('unread'));
+    const unread = this.causedBy('unread');
+    this.unloaded = new UnreadTimes(unread);
+    this.holes = new UnreadTimes([...unread, ...this.causedBy('lapse')], unread.length > 0);
   }
 
   /** This list and further stretches. */
@@ -73,6 +80,19 @@ export class BlindStretches {
     );
   }
 
+  /** The parts of `holes` in which no HSM has an unbroken log, for what every HSM logs. */
+  get holesOfAllHsms(): UnreadTimes {
+    return new UnreadTimes(
+      this.holes.ranges.flatMap(({ from, to }) => this.findUnwitnessed(from, to)),
+    );
+  }
+
+  /** Whether events of a time have expired unseen, on one HSM or on any. */
+  hasLapse(from: number, to: number, hsm?: string): boolean {
+    const whose = hsm === undefined ? 'every HSM' : [{ name: hsm }];
+    return this.stretches.some((one) => one.cause === 'lapse' && this.blinds(one, from, to, whose));
+  }
+
   /** The stretches of one cause, for the finding or the sentence that explains it. No claim may rest on this. */
   causedBy(cause: BlindCause): readonly BlindStretch[] {
     return this.stretches.filter((one) => one.cause === cause);
@@ -83,12 +103,14 @@ export class BlindStretches {
     if (whose === 'every HSM') return true;
     if (whose !== 'any HSM') return whose.some(({ name }) => isOfHsm(stretch, name));
     if (stretch.cause === 'unread-file') return false;
-    this.witnessed ??= new UnreadTimes(this.record.hsms.flatMap((hsm) => this.unbrokenTimes(hsm)));
-    const rest = this.witnessed.readParts(
-      Math.max(from, stretch.from),
-      Math.min(to + 1, stretch.to),
+    return (
+      this.findUnwitnessed(Math.max(from, stretch.from), Math.min(to + 1, stretch.to)).length > 0
     );
-    return rest.length > 0;
+  }
+
+  private findUnwitnessed(from: number, to: number): readonly UsecsRange[] {
+    this.witnessed ??= new UnreadTimes(this.record.hsms.flatMap((hsm) => this.unbrokenTimes(hsm)));
+    return this.witnessed.readParts(from, to);
   }
 
   /** The times in which an HSM has neither a gap nor a blind stretch. */
@@ -111,6 +133,11 @@ export class BlindStretches {
 
 function isOfHsm({ hsm, cause }: BlindStretch, name: string): boolean {
   return hsm === undefined ? cause !== 'unread-file' : hsm === name;
+}
+
+/** @param times those that were not read, or only searched */
+export function toUnreadStretches(times: readonly UsecsRange[]): BlindStretch[] {
+  return times.map(({ from, to }) => ({ from, to, cause: 'unread' }));
 }
 
 /** The times in which the events of an HSM have no sequence numbers. */

@@ -3,6 +3,7 @@ import { hsmIdIn } from '../../log/syntax/hsmId';
 import { FormerNames } from '../../log/search/formerNames';
 import type { NamedListing } from '../../log/listings/listing';
 import { BlindStretches, findUnnumberedStretches } from './blindStretches';
+import { findLapseStretches } from './lapses';
 import { ClusterNames } from './names/clusterNames';
 import {
   findSender,
@@ -146,12 +147,12 @@ export class ClusterRecord {
     return this.replay.isMixed;
   }
 
-  /** Where the events themselves are blind. `RecordFacts.blind` adds what was not read. */
+  /** Where the events are blind, or expired unseen. `RecordFacts.blind` adds what was not read. */
   get blind(): BlindStretches {
-    return (this.cachedBlind ??= new BlindStretches(
-      this,
-      this.hsms.flatMap(findUnnumberedStretches),
-    ));
+    return (this.cachedBlind ??= new BlindStretches(this, [
+      ...this.hsms.flatMap(findUnnumberedStretches),
+      ...findLapseStretches(this.logs, this.hsms, this.gaps),
+    ]));
   }
 
   get lacksNumbers(): boolean {

@@ -29,7 +29,7 @@ export function formatMissingTotal(facts: RecordFacts): string {
       'Missing events: unknown. They cannot be counted, because the HSMs cannot be told apart.',
     );
   const gaps = facts.readGapsBetween(facts.fromUsecs, facts.endUsecs);
-  const count = facts.unread.limit(String(countMissingEvents(gaps)));
+  const count = facts.blind.unloaded.limit(String(countMissingEvents(gaps)));
   return facts.record.hasGuessedHsms && (gaps.length === 0 || gaps.some((gap) => gap.isGuessed))
     ? l10n.t('Skipped sequence numbers: {0}.', count)
     : l10n.t('Missing events: {0}.', count);

@@ -1,5 +1,6 @@
 /** The one list of what could hide a command from the rules. Readers, the cache and the replay add to it. */
 import type { EventRef } from '../../record/recordLog';
+import type { HsmGap } from '../../record/tables/hsms';
 
 /** The names are public: an exception gives one as `kind`. */
 export type FaultKind =
@@ -19,6 +20,7 @@ export type FaultKind =
   | 'deleted-stream'
   | 'unended-stream'
   | 'damaged-cache'
+  | 'expired-unseen'
   | 'copied-group'
   | 'damaged-file'
   | 'unknown-file'
@@ -37,6 +39,10 @@ export interface Fault {
   readonly count?: number | undefined;
   /** When the first of them was, Unix µs. All are on that day. Without a time, it is in every period. */
   readonly timeUsecs?: number | undefined;
+  /** The end of a fault that is a stretch of time. Only such a fault can span days. */
+  readonly lastUsecs?: number | undefined;
+  /** The gap that has its events, and no others. It can begin before that stretch, and end after it. */
+  readonly gap?: HsmGap | undefined;
   readonly event?: EventRef | undefined;
   readonly opcode?: string | undefined;
   /** The line that the events lack, or that cannot be read. */

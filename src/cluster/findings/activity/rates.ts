@@ -81,7 +81,7 @@ export function formatUsualRate(
   untilUsecs = Infinity,
 ): string {
   const own = context.withoutIncidentLogins(activity);
-  const usual = own.times.subarray(0, own.indexAt(untilUsecs));
+  const usual = context.facts.unread.closeHoles(own.times.subarray(0, own.indexAt(untilUsecs)));
   if (countDays(usual, 2) > 1) return formatRate(usual);
   return l10n.t('{0} so far', formatTimes(activity.indexAt(untilUsecs)));
 }

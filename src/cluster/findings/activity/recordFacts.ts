@@ -192,8 +192,8 @@ export class RecordFacts {
   faultsSince(later = -Infinity): readonly Fault[] {
     const since = Math.max(this.fromUsecs, later);
     return this.faults.filter(
-      ({ timeUsecs }) =>
-        timeUsecs === undefined || (timeUsecs >= since && timeUsecs < this.toUsecs),
+      ({ timeUsecs, lastUsecs }) =>
+        timeUsecs === undefined || ((lastUsecs ?? timeUsecs) >= since && timeUsecs < this.toUsecs),
     );
   }
 
@@ -259,7 +259,7 @@ export class RecordFacts {
   isComplete(fromUsecs: number, toUsecs: number): boolean {
     return (
       !this.lacksOtherHsms(fromUsecs) &&
-      this.gapsBetween(fromUsecs, toUsecs).length === 0 &&
+      !this.lacksEvents(fromUsecs, toUsecs) &&
       this.hsmsAt(fromUsecs).every((hsm) => this.wroteAfter(hsm, toUsecs))
     );
   }
@@ -292,10 +292,16 @@ export class RecordFacts {
     return found;
   }
 
+  /** Whether an inclusive time range has a gap or a lapse, so that an event which it does not show may be lost. */
+  lacksEvents(fromUsecs: number, toUsecs: number, hsm?: string): boolean {
+    const hasGap = this.gapsBetween(fromUsecs, toUsecs, hsm).length > 0;
+    return hasGap || this.blind.hasLapse(fromUsecs, toUsecs, hsm);
+  }
+
   /** Like `gapsBetween`, without those whose events may only not have been read. */
   readGapsBetween(fromUsecs: number, toUsecs: number): readonly HsmGap[] {
     const gaps = this.gapsBetween(fromUsecs, toUsecs);
-    return gaps.filter(({ from, to }) => !this.unread.overlaps(from, to));
+    return gaps.filter(({ from, to }) => !this.blind.unloaded.overlaps(from, to));
   }
 
   /** Whether the log looks filtered between a time and the end of the period. */
@@ -304,7 +310,8 @@ export class RecordFacts {
     // The replay also counts the gaps between the results of a search.
     const events = this.record.logs.reduce((sum, { table }) => sum + table.length, 0);
     return (
-      this.unread.isEmpty || isWidespread(this.readGapsBetween(-Infinity, Infinity).length, events)
+      this.blind.unloaded.isEmpty ||
+      isWidespread(this.readGapsBetween(-Infinity, Infinity).length, events)
     );
   }
 
@@ -354,12 +361,15 @@ export class RecordFacts {
         (hsm) =>
           hsm.firstUsecs <= Math.max(from, this.firstUsecs) &&
           hsm.lastUsecs + copyDelayUsecs >= to &&
-          this.gapsBetween(from, Math.min(to, endUsecs), hsm.name).length === 0,
+          !this.lacksEvents(from, Math.min(to, endUsecs), hsm.name),
       );
     const last = record.gaps.findLast(
       (gap) => gap.from <= endUsecs && gap.to <= untilUsecs && !isCovered(gap),
     );
-    return record.isMixed ? endUsecs : Math.min(endUsecs, last?.to ?? -Infinity);
+    const lapseEnd = record.blind.holesOfAllHsms.readSinceUsecs(Math.min(endUsecs, untilUsecs));
+    return record.isMixed
+      ? endUsecs
+      : Math.min(endUsecs, Math.max(lapseEnd, last?.to ?? -Infinity));
   }
 
   /** Whether the log shows every user: it is complete from the cluster's initialisation on. */
@@ -471,7 +481,7 @@ export class RecordFacts {
     const others = this.hsmsAt(time).filter(({ name }) => name !== own);
     if (this.isPart || !this.canCompareHsms || this.lacksOtherHsms(time)) return undefined;
     const isSeen = others.every((hsm) => this.wroteAfter(hsm, time));
-    return isSeen && this.gapsBetween(time, time + copyDelayUsecs).length === 0 ? false : undefined;
+    return isSeen && !this.lacksEvents(time, time + copyDelayUsecs) ? false : undefined;
   }
 
   /** Whether the logs show only one HSM at that time although the cluster may have more. */

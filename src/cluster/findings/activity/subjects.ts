@@ -138,7 +138,7 @@ function isStraySessionKey(row: ActionRow, { facts }: AuditContext): boolean {
   const { timeUsecs } = key.ended;
   const since = timeUsecs - sessionKeyLifeUsecs;
   if (timeUsecs >= facts.toUsecs || (key.marks[0]?.timeUsecs ?? timeUsecs) < since) return false;
-  return facts.firstUsecs >= since || facts.gapsBetween(since, timeUsecs, row.hsm).length > 0;
+  return facts.firstUsecs >= since || facts.lacksEvents(since, timeUsecs, row.hsm);
 }
 
 /**
@@ -168,7 +168,7 @@ function findContinuedRoutine(
     if (likely !== undefined && host.subject !== likely) return false;
     // An unnamed connection can continue a routine only just after the log's start or a gap.
     const since = firstUsecs - Math.max(pause, (host.lastUsecs - host.firstUsecs) / host.count);
-    const wasAtWork = mayBeNamed || facts.gapsBetween(since, firstUsecs).length > 0;
+    const wasAtWork = mayBeNamed || facts.lacksEvents(since, firstUsecs);
     if (host.firstUsecs <= firstUsecs) return wasAtWork && context.isRegular(host.times);
     const takesOver = Math.abs(host.firstUsecs - lastUsecs) <= pause;
     return (

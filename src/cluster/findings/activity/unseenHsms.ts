@@ -34,7 +34,7 @@ export function* findUnseenCopies(facts: RecordFacts): Steps<readonly number[]> 
   return found
     .map((event) => facts.record.usecsOf(event))
     .filter((time) => time <= facts.caughtUpUsecs)
-    .filter((time) => facts.gapsBetween(time - copyDelayUsecs, time + copyDelayUsecs).length === 0)
+    .filter((time) => !facts.lacksEvents(time - copyDelayUsecs, time + copyDelayUsecs))
     .sort((one, other) => one - other);
 }
 

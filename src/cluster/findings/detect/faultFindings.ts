@@ -90,8 +90,8 @@ function groupFaults(
     const parts = groupBy(
       all,
       (row) =>
-        exceptionOf(finding, row) ??
-        exceptionOf(finding, toFaultRow(toFormerFault(row.fault), facts)),
+        exceptionOf(finding, atEnd(row)) ??
+        exceptionOf(finding, atEnd(toFaultRow(toFormerFault(row.fault), facts))),
     );
     return Array.from(parts, ([exception, own]) => {
       const content = own
@@ -101,6 +101,11 @@ function groupFaults(
       return { ...finding, exception, content, rows: addDailyCounts(own) };
     });
   });
+}
+
+/** An exception covers a stretch of time only if it lasts to its end. */
+function atEnd(row: FaultRow): FaultRow {
+  return { ...row, timeUsecs: row.lastUsecs ?? row.timeUsecs };
 }
 
 function hsmOf({ hsm, file = '' }: Fault): string | undefined {
@@ -113,7 +118,7 @@ function fileOf({ hsm, file = hsm }: Fault): string | undefined {
 }
 
 function toFaultRow(fault: Fault, { firstUsecs, endUsecs }: AuditContext['facts']): FaultRow {
-  const { kind, opcode, label, event, timeUsecs = endUsecs } = fault;
+  const { kind, opcode, label, event, timeUsecs = endUsecs, lastUsecs } = fault;
   const hsm = hsmOf(fault);
   const values = { kind, opcode, label, hsm, file: fault.file && fileOf(fault) };
   const events = distinct([event]);
@@ -122,6 +127,7 @@ function toFaultRow(fault: Fault, { firstUsecs, endUsecs }: AuditContext['facts'
   // `since` makes a review lapse once all events that it saw have expired, so its count cannot cover new faults.
   return {
     ...row,
+    ...(lastUsecs !== undefined && { lastUsecs }),
     sinceUsecs: Math.min(fault.timeUsecs ?? 0, firstUsecs),
     value: (name) => values[name],
   };
@@ -130,8 +136,9 @@ function toFaultRow(fault: Fault, { firstUsecs, endUsecs }: AuditContext['facts'
 /** Counts one fault for each day, so that a growing fault reopens a review or a baseline only once a day. */
 function addDailyCounts(rows: readonly FaultRow[]): readonly FaultRow[] {
   return rows.map((row, at) => {
-    const { timeUsecs, count = 1 } = row.fault;
+    const { timeUsecs, lastUsecs = row.timeUsecs, count = 1 } = row.fault;
     const isNewDay = dayOf(row.timeUsecs) !== dayOf(rows[at - 1]?.fault.timeUsecs ?? NaN);
-    return { ...row, amounts: { missing: timeUsecs === undefined ? count : Number(isNewDay) } };
+    const days = Number(isNewDay) + dayOf(lastUsecs) - dayOf(row.timeUsecs);
+    return { ...row, amounts: { missing: timeUsecs === undefined ? count : days } };
   });
 }

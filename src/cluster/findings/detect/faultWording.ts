@@ -2,7 +2,9 @@ import * as l10n from '@vscode/l10n';
 import { lastPathPart } from '../../../log/syntax/streamNames';
 import { hsmIdIn } from '../../../log/syntax/hsmId';
 import { printable } from '../../../log/text/printable';
-import { formatEventCount } from '../../../log/text/quantities';
+import { formatEventCount, formatInteger } from '../../../log/text/quantities';
+import { formatUtc } from '../../../log/time/moments';
+import { countMissingEvents } from '../../record/tables/hsms';
 import type { Fault, FaultKind } from '../activity/faults';
 import type { Wording } from '../activity/wording';
 import { formatNames, formatSome, joinSentences } from '../../phrases';
@@ -66,6 +68,11 @@ const faultTexts: Readonly<Record<FaultKind, FaultText>> = {
     'Copy a backup of the cache over it. If there is none, keep the damaged files as evidence.',
     'A failing disk, or an incomplete copy of the cache.',
   ],
+  'expired-unseen': [
+    'events expired before they were cached',
+    'Look for those events in another copy of the log, and then mark this as reviewed. Read the log more often than events expire, or keep them for longer.',
+    'A pause between two readings that was longer than the retention period.',
+  ],
   'copied-group': [
     'the cluster may have been deleted, or the log group may be a copy',
     'If the cluster was deleted, mark this as reviewed. Otherwise use a connection to its own account and region.',
@@ -106,6 +113,36 @@ function formatSources(faults: readonly Fault[]): string {
   return formatSome(names, (name) => printable(name, 64));
 }
 
+/** Says when the lapses were, and how many events they had. Those in one gap count as one. */
+function formatLapses(faults: readonly Fault[]): string | false {
+  const times = distinct(
+    faults.map(
+      ({ gap, timeUsecs = NaN, lastUsecs }) =>
+        gap ?? (lastUsecs === undefined ? undefined : { from: timeUsecs, to: lastUsecs }),
+    ),
+  );
+  const last = times.at(-1);
+  if (last === undefined) return false;
+  const [from = '', to = ''] = [last.from, last.to].map((time) => formatUtc(time).slice(0, 16));
+  const gaps = distinct(faults.map(({ gap }) => gap));
+  const events = formatEventCount(Number(countMissingEvents(gaps)));
+  if (times.length === 1)
+    return gaps.length === 0
+      ? l10n.t('It cannot show what happened from {0} to {1} UTC.', from, to)
+      : l10n.t('It lacks {0} from {1} to {2} UTC.', events, from, to);
+  const total =
+    gaps.length < times.length ? 'It lacks at least {0} in all.' : 'It lacks {0} in all.';
+  return joinSentences(
+    l10n.t(
+      'That happened {0} times, most recently from {1} to {2} UTC.',
+      formatInteger(times.length),
+      from,
+      to,
+    ),
+    gaps.length > 0 && l10n.t(total, events),
+  );
+}
+
 /** @param faults of one kind, at least one */
 export function describeFaults(faults: readonly Fault[]): Wording {
   const [cause, advice, innocent] = faultTexts[faults[0]?.kind ?? 'damaged-file'];
@@ -127,6 +164,7 @@ export function describeFaults(faults: readonly Fault[]): Wording {
   const sentence = joinSentences(
     detail === undefined ? `${headline}.` : file !== undefined && `${where}:`,
     detail && printable(detail, 1024),
+    formatLapses(faults),
     opcodes.length > 0 && l10n.t('Opcode: {0}.', formatNames(opcodes)),
     labels.length > 0 && l10n.t('Affected line: {0}.', labels.join(', ')),
   );

@@ -88,9 +88,8 @@ function hasAllLists(
 function maxUnseenAge(facts: RecordFacts): number {
   const { record, endUsecs } = facts;
   if (!record.isFromStart || findGaplessSince(facts, endUsecs) === Infinity) return Infinity;
-  return facts
-    .gapsBetween(-Infinity, endUsecs)
-    .reduce((most, gap) => Math.max(most, endUsecs - gap.from), -1);
+  const unseen = [...facts.gapsBetween(-Infinity, endUsecs), ...record.blind.holes.ranges];
+  return unseen.reduce((most, { from }) => Math.max(most, endUsecs - from), -1);
 }
 
 /**

@@ -39,6 +39,7 @@ describe('a cache as an input', () => {
     ['cache-0.6.0', 11],
     ['cache-0.7.0', 11],
     ['cache-0.9.0', 10],
+    ['cache-0.15.2', 10],
   ] as const) {
     it(`reads the released ${fixture}, says when it was filled, and changes nothing`, async () => {
       addFixture(fixture);
@@ -58,11 +59,28 @@ describe('a cache as an input', () => {
     assert.match(stdout, /^hsm-z +3 /m);
   });
 
-  it('notes events that expired before they were cached, but reports no finding', async () => {
+  it('notes events that expired before they were cached, and does not call them missing', async () => {
     addFixture('cache-0.6.0');
     const { stdout, stderr } = await runOnDisk(['audit', folder.path]);
     assert.match(stderr, /hsm-a+ between 2024-03-02.* expired before they were cached/);
     assert.doesNotMatch(stdout, /events-missing/);
+  });
+
+  it('fails the audit for a lapse that 0.15.2 marked, and says in the state that it may be incomplete', async () => {
+    addFixture('cache-0.15.2');
+    const { stdout, code } = await runOnDisk(['audit', folder.path, '--fail-on', 'high']);
+    assert.equal(code, 1);
+    assert.match(
+      stdout,
+      /It\s+lacks\s+6\s+events\s+from\s+2026-02-28\s+18:00\s+to\s+2026-03-04\s+06:00/,
+    );
+    assert.doesNotMatch(stdout, /events-missing/);
+    const state = (...args: readonly string[]) => runOnDisk(['state', folder.path, ...args]);
+    assert.match(
+      (await state()).stdout,
+      /expired before they were cached, so this may be incomplete/,
+    );
+    assert.doesNotMatch((await state('--at', '2026-02-28T12:00:00Z')).stdout, /expired/);
   });
 
   for (const [what, damage] of [
@@ -178,28 +196,40 @@ describe('a cache as an input', () => {
     }
   });
 
-  it('keeps the incident that 0.7.0 found in it, and finds no other', async () => {
+  it('keeps the incident that 0.7.0 found in it, and adds one for each HSM with a lapse', async () => {
     addFixture('cache-0.7.0');
     const { stdout } = await runOnDisk(['audit', folder.path]);
-    assert.deepEqual(stdout.match(/not-audited-\w+/g), ['not-audited-dce9947f']);
+    const [kept, ...added] = stdout.match(/not-audited-\w+/g)!;
+    assert.deepEqual([kept, added.length], ['not-audited-dce9947f', 2]);
+    assert.equal(stdout.match(/^high: .* expired before they were cached/gm)!.length, 2);
   });
 
   it('fails a medium gate for a deleted stream without an end marker, until that is reviewed', async () => {
     addFixture('cache-0.7.0');
     const [marker = ''] = files(/-unexpired$/);
     fs.renameSync(marker, marker.replace(/unexpired$/, 'unended'));
+    const rules = path.join(folder.path, 'rules.json');
+    const where = { kind: 'expired-unseen' };
+    const exceptions = [{ rule: 'not-audited', where, reason: 'Paused', until: '2024-03-14' }];
+    fs.writeFileSync(rules, JSON.stringify({ exceptions }));
     const audit = (...args: readonly string[]) =>
-      runOnDisk(['audit', path.join(folder.path, cacheFolder), '--fail-on', ...args]);
+      runOnDisk([
+        'audit',
+        path.join(folder.path, cacheFolder),
+        '--rules',
+        rules,
+        '--fail-on',
+        ...args,
+      ]);
     const { code, stdout } = await audit('medium');
     const review = {
       incident: /not-audited-\w+/.exec(stdout)![0],
       through: new Date(),
       reason: 'Planned',
     };
-    const rules = path.join(folder.path, 'rules.json');
-    fs.writeFileSync(rules, JSON.stringify({ reviews: [review] }));
-    const others = [await audit('high'), await audit('medium', '--rules', rules)];
-    assert.deepEqual([code, ...others.map((one) => one.code)], [1, 0, 0]);
+    const high = await audit('high');
+    fs.writeFileSync(rules, JSON.stringify({ exceptions, reviews: [review] }));
+    assert.deepEqual([code, high.code, (await audit('medium')).code], [1, 0, 0]);
   });
 
   it('refuses to be verified against itself under another path', async () => {

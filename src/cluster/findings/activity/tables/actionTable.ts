@@ -184,12 +184,12 @@ export class ActionRow implements FactRow<Columns> {
       // Only the logout shows that this HSM executed the commands, and so would have seen the token.
       if (hadToken || record.hsmLoginOf(event)?.hasLeft !== true) return undefined;
     }
-    const gaps = facts.gapsBetween(
+    const mayBeLost = facts.lacksEvents(
       record.usecsOf(actor.login),
       timeUsecs,
       hadToken ? undefined : this.hsm,
     );
-    return gaps.length > 0 ? undefined : 0;
+    return mayBeLost ? undefined : 0;
   }
 
   get login(): LoginEvent | undefined {

@@ -120,7 +120,8 @@ export class CurrentKeyRow implements FactRow<CurrentKeyColumn> {
     // An earlier key may have had its handle.
     const entries = record.keys.withHandle(this.handle);
     if (entries.length > 0 && firstSeenUsecs(entries.at(0)) < seen) return seen;
-    return Math.min(seen, facts.gapsBetween(-Infinity, seen).at(-1)?.to ?? facts.firstUsecs);
+    const gapEnd = facts.gapsBetween(-Infinity, seen).at(-1)?.to ?? facts.firstUsecs;
+    return Math.min(seen, Math.max(gapEnd, facts.unread.readSinceUsecs(seen)));
   }
 
   /** The time since the last export. It is a range, because missing events may hide a later export. */

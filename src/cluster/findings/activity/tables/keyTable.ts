@@ -72,7 +72,7 @@ function findHsmsWithoutKey(
   const missing = unseen.filter(
     (hsm) =>
       facts.wroteAfter(hsm, created.timeUsecs) &&
-      facts.gapsBetween(created.timeUsecs, copyDeadline, hsm.name).length === 0,
+      !facts.lacksEvents(created.timeUsecs, copyDeadline, hsm.name),
   );
   return missing.length === 0 && unseen.length > 0 ? undefined : missing;
 }

@@ -104,7 +104,7 @@ class UserRow implements FactRow<Columns> {
     const { facts } = this;
     const { atUsecs, backup } = lastRestore(hsm, this.at) ?? {};
     if (atUsecs === undefined || typeof backup !== 'object') return true;
-    return facts.gapsBetween(backup.atUsecs, atUsecs).length === 0;
+    return !facts.lacksEvents(backup.atUsecs, atUsecs);
   }
 
   /**
@@ -121,8 +121,7 @@ class UserRow implements FactRow<Columns> {
     const restore = lastRestore(hsm, time);
     const mark = lastMark(user.marks, hsm, time);
     if (mark?.isThere === false && mark.timeUsecs >= (restore?.atUsecs ?? -Infinity)) return true;
-    if (changedAt === -Infinity || facts.gapsBetween(changedAt, time, hsm.name).length > 0)
-      return false;
+    if (changedAt === -Infinity || facts.lacksEvents(changedAt, time, hsm.name)) return false;
     if (restore === undefined || restore.atUsecs <= changedAt) {
       return hsm.firstUsecs <= changedAt && facts.wroteAfter(hsm, changedAt);
     }

@@ -193,9 +193,7 @@ function hasMissed(hsm: Hsm, row: PartialRow, context: AuditContext): boolean {
   const { facts } = context;
   const { timeUsecs, activity } = row;
   if (!isServing(hsm, timeUsecs, context)) return false;
-  if (
-    facts.gapsBetween(timeUsecs - copyDelayUsecs, timeUsecs + copyDelayUsecs, hsm.name).length > 0
-  )
+  if (facts.lacksEvents(timeUsecs - copyDelayUsecs, timeUsecs + copyDelayUsecs, hsm.name))
     return false;
   // A refusal shows that the HSM was working, even if it is the last event of its log.
   return activity.verb === 'login'

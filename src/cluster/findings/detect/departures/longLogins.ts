@@ -36,7 +36,7 @@ export const longLogins: Detector<LoginRow> = {
           longest = Math.max(longest, Math.min(untilUsecs ?? time, facts.endUsecs) - time);
           return;
         }
-        if (measured >= limit && facts.gapsBetween(time, time + measured).length > 0) return;
+        if (measured >= limit && facts.lacksEvents(time, time + measured)) return;
         const days =
           measured >= limit && ended >= longLoginCount ? countDays(times.subarray(0, at)) : 0;
         const login = days >= pastDays ? logins.loginRowAt(at) : undefined;

@@ -76,7 +76,7 @@ function readWrappingValue(event: EventRef, time: number, facts: RecordFacts): n
   const isAtEdge = [0, table.length - 1].some(
     (row) => Math.abs(table.timeUsecs(row) - time) <= wrapDelayUsecs,
   );
-  return isAtEdge || facts.gapsBetween(time, time + wrapDelayUsecs).length > 0 ? none : unnamed;
+  return isAtEdge || facts.lacksEvents(time, time + wrapDelayUsecs) ? none : unnamed;
 }
 
 function* findNewWrappingKeys(activity: Activity, context: AuditContext): DetectorRun<Outlier> {

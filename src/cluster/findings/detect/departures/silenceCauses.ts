@@ -36,20 +36,22 @@ export function* findSilentHsmTimes(context: AuditContext): Steps<readonly Usecs
 /**
  * Whether a silence is explained by missing or unreadable events, by commands without a known sender, or by the
  * deletion of the account.
+ * @param part the part of the silence that was measured
  */
 export function isExplained(
   activity: Activity,
   { from, to }: UsecsRange,
   unseen: readonly UsecsRange[],
   context: AuditContext,
+  part: UsecsRange = { from, to },
 ): boolean {
   const { facts } = context;
   const { isUnnamed, knownBy, subject, verb } = activity;
-  const lost = [...facts.gapsBetween(from, to), ...unseen].reduce(
-    (most, gap) => Math.max(most, Math.min(to, gap.to) - Math.max(from, gap.from)),
+  const lost = [...facts.gapsBetween(part.from, part.to), ...unseen].reduce(
+    (most, gap) => Math.max(most, Math.min(part.to, gap.to) - Math.max(part.from, gap.from)),
     0,
   );
-  if (isMajority(lost, to - from)) return true;
+  if (isMajority(lost, part.to - part.from)) return true;
   // A retired account is deleted some time after its last work, perhaps after one more login.
   const deleted = deletionUsecs(activity, from, context);
   if (deleted > from + dayUsecs && deleted <= to + context.thresholds.occasionPause) return true;

@@ -9,7 +9,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import { formatUsualRate } from '../../activity/rates';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, joinNames, formatTimes, joinSentences } from '../../../phrases';
-import { countDays, distinct, eachInSteps, longestPause, shortestSpan } from '../../../series';
+import { countDays, distinct, eachInSteps, shortestSpan } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import { buildAbsenceRow } from '../events/missingEvents';
 import { findRefusalSeries, type Refusal } from '../events/refusals';
@@ -63,6 +63,13 @@ function pauseLength({ from, to }: UsecsRange, { horizonUsecs, nowUsecs }: Audit
   return (to >= horizonUsecs ? Math.max(to, nowUsecs) : to) - from;
 }
 
+/** The length of a pause. If some of it was not read, that of its longest other part. */
+function formatPauseLength(pause: UsecsRange, context: AuditContext): string {
+  const { unread } = context.facts;
+  const to = pause.from + pauseLength(pause, context);
+  return unread.atLeast(formatLength(unread.longestReadPart(pause.from, to)), pause.from, to - 1);
+}
+
 /** @param due when the next act was due, Unix µs */
 function describeSilence(
   activity: Activity,
@@ -72,16 +79,22 @@ function describeSilence(
 ): Wording {
   const { from } = pause;
   const isOpen = pause.to >= context.horizonUsecs;
-  const length = formatLength(pauseLength(pause, context));
+  const length = formatPauseLength(pause, context);
   const what = formatActivity(activity, 'gerund', commandPhrase(activity));
   const wording = describeClause(
     nameDoer(activity),
     isOpen ? l10n.t('has stopped {0}', what) : l10n.t('stopped {0} for {1}', what, length),
   );
+  const isLastKnown = !context.facts.unread.overlaps(from, due);
   const when =
     due === from
       ? l10n.t('This was the last time before the pause')
-      : l10n.t('It was due at about this time, {0} after the last', formatLength(due - from));
+      : l10n.t(
+          isLastKnown
+            ? 'It was due at about this time, {0} after the last'
+            : 'It was due at about this time',
+          formatLength(due - from),
+        );
   const refusals = findRefusals(pause, context).filter(({ user }) => user === activity.user);
   const refused = refusals.length;
   const sentence = joinSentences(
@@ -95,7 +108,7 @@ function describeSilence(
 
 function describeAbsence(logins: Activity, pause: Pause, context: AuditContext): Wording {
   const isOpen = pause.to >= context.horizonUsecs;
-  const length = formatLength(pauseLength(pause, context));
+  const length = formatPauseLength(pause, context);
   const wording = describeClause(
     nameDoer(logins),
     isOpen
@@ -204,7 +217,9 @@ function* findSilences(activity: Activity, context: AuditContext): DetectorRun<D
   const { stopLength, stopCount, overdueCount } = thresholds;
   const { times, verb } = activity;
   const overdue = findOverdueLimit(activity, thresholds);
-  const reported: UsecsRange[] = [];
+  const { blind } = context.facts;
+  const holes = verb === 'login' ? blind.holesOfAllHsms : blind.holes;
+  const reported = [...holes.ranges];
   // Every HSM records a login, but any other command may be on an HSM whose log is silent.
   const unseen = verb === 'login' ? [] : yield* context.shared(findSilentHsmTimes);
   const dense = shortestSpan(times, stopCount);
@@ -222,14 +237,19 @@ function* findSilences(activity: Activity, context: AuditContext): DetectorRun<D
     const isDeleted = deletionUsecs(activity, pause.from, context) <= pause.to;
     if (isDeleted && activity.countBetween(pause.from - dayUsecs, pause.from) < overdueCount)
       continue;
-    const usual = measureMissedWork(activity, pause, { overdue, isDeleted, reported }, context);
-    yield;
-    const isSilence = usual !== undefined || areBackupsOverdue(activity, pause, context);
-    if (!isSilence || isExplained(activity, pause, unseen, context)) continue;
-    if (usual !== undefined) reported.push(pause);
-    yield usual
-      ? reportMissedWork(activity, pause, usual, context)
-      : reportOverdueBackups(activity, pause, context);
+    // Only a part of the pause that was read can lack work.
+    for (const part of holes.readParts(pause.from, pause.to)) {
+      if (part.to - part.from < shortest) continue;
+      const usual = measureMissedWork(activity, part, { overdue, isDeleted, reported }, context);
+      yield;
+      const isSilence = usual !== undefined || areBackupsOverdue(activity, part, context);
+      if (!isSilence || isExplained(activity, pause, unseen, context, part)) continue;
+      if (usual !== undefined) reported.push(pause);
+      yield usual
+        ? reportMissedWork(activity, pause, usual, context)
+        : reportOverdueBackups(activity, pause, context);
+      break;
+    }
   }
 }
 
@@ -239,7 +259,7 @@ type MissedWork = UsualWork & { readonly length: number; readonly limit: number 
 /** Measures the work that other days had during the hours of a pause; undefined if they had too little. */
 function measureMissedWork(
   activity: Activity,
-  pause: Pause,
+  pause: UsecsRange,
   { overdue, isDeleted, reported }: { overdue: number; isDeleted: boolean; reported: UsecsRange[] },
   context: AuditContext,
 ): MissedWork | undefined {
@@ -294,7 +314,7 @@ function reportMissedWork(
 }
 
 function reportOverdueBackups(backups: Activity, pause: Pause, context: AuditContext): Detection {
-  const usual = longestPause(backups.times);
+  const usual = context.facts.unread.longestReadPause(backups.times);
   return {
     ...reportSilence(backups, pause, pause.from, context),
     measure: { unit: 'µs', measured: pauseLength(pause, context), usual },
@@ -309,14 +329,14 @@ function reportOverdueBackups(backups: Activity, pause: Pause, context: AuditCon
  */
 function areBackupsOverdue(
   { times, verb }: Activity,
-  { from, to }: Pause,
-  { horizonUsecs, thresholds }: AuditContext,
+  { from, to }: UsecsRange,
+  { facts, horizonUsecs, thresholds }: AuditContext,
 ): boolean {
   const { pauseFactor, rhythmDays } = thresholds;
   return (
     verb === 'backup' &&
     to >= horizonUsecs &&
-    to - from > pauseFactor * Math.max(longestPause(times), dayUsecs) &&
+    to - from > pauseFactor * Math.max(facts.unread.longestReadPause(times), dayUsecs) &&
     countDays(times, rhythmDays) >= rhythmDays
   );
 }
@@ -325,6 +345,7 @@ function areBackupsOverdue(
 function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Detection> {
   const { facts, thresholds } = context;
   const { times } = logins;
+  const holes = facts.blind.holesOfAllHsms;
   const pauses: (Pause & { readonly longest: number })[] = [];
   // It was certainly logged in up to `leftUsecs`, and may have been up to `untilUsecs`.
   let left = -Infinity;
@@ -336,11 +357,16 @@ function* findAbsences(logins: Activity, context: AuditContext): DetectorRun<Det
     left = Math.max(left, login.leftUsecs ?? login.knownUsecs);
     until = Math.max(until, login.leftUsecs ?? login.untilUsecs ?? Infinity);
     const to = context.pauseEndUsecs(times[index + 1]);
-    const isLong = to - until >= Math.max(unusualAbsence.length, unusualAbsence.factor * longest);
+    const isLong =
+      holes.longestReadPart(until, to) >=
+      Math.max(unusualAbsence.length, unusualAbsence.factor * longest);
     if (isLong && left === until && left - logins.firstUsecs >= thresholds.pastDays * dayUsecs)
       pauses.push({ from: left, to, index, longest });
     else if (!context.isInSetUp(to))
-      longest = Math.max(longest, to - (facts.isJoinTime(to, rejoinUsecs) ? until : left));
+      longest = Math.max(
+        longest,
+        holes.longestReadPart(facts.isJoinTime(to, rejoinUsecs) ? until : left, to),
+      );
   });
   for (const pause of pauses) {
     const { from, to } = pause;

@@ -6,10 +6,11 @@ import { formatInteger } from '../../../../log/text/quantities';
 import { dayUsecs } from '../../../../log/time/units';
 import { formatHsmNames, formatLength, joinSentences } from '../../../phrases';
 import type { AuditContext } from '../../activity/auditContext';
+import { countMissedLogins } from '../../activity/missedLogins';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { formatDoer, nameHsm } from '../../activity/wording';
 import type { ObservationGroup, SourceCheck } from '../observations';
-import { countMissedLogins, findHsmSilences } from './silentHsms';
+import { findHsmSilences } from './silentHsms';
 
 /** An HSM's log stream in which CloudWatch has no event. */
 export interface EmptyStream {

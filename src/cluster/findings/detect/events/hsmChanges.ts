@@ -124,7 +124,8 @@ export const fewHsms: Detector<TransitionRow> = {
       if (transition === undefined) continue;
       const next = changes[at + 1];
       const until = next?.timeUsecs ?? horizonUsecs;
-      const size = until - transition.timeUsecs;
+      // Another HSM may have come and gone in a time that was not read.
+      const size = facts.unread.longestReadPart(transition.timeUsecs, until);
       if (left === 1 && size < replacementUsecs) continue;
       const earlier = Math.max(
         facts.firstUsecs + dayUsecs,

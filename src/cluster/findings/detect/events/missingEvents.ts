@@ -1,7 +1,8 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import { formatInteger } from '../../../../log/text/quantities';
-import { type EventRef, type ExpiredTime, logOf } from '../../../record/recordLog';
+import { isGapOf, isLapse } from '../../../record/lapses';
+import { type EventRef, logOf } from '../../../record/recordLog';
 import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import type { FactRow } from '../../activity/tables/factRow';
@@ -11,8 +12,9 @@ import { incidentIdUsecs, type Review } from '../../rules/rule';
 import { type Guidance, guidanceOf } from '../../rules/ruleWording';
 import { byTime, distinct, endUsecsOf, lengthOf, type Timed } from '../../../series';
 import type { Detector } from '../detector';
+import { findLapsedGaps } from './lapsedGaps';
 import { isHsmName } from '../../../../log/syntax/hsmId';
-import { hourUsecs, secondUsecs } from '../../../../log/time/units';
+import { secondUsecs } from '../../../../log/time/units';
 
 interface Absence extends Required<Timed> {
   readonly hsm?: string;
@@ -39,24 +41,18 @@ export const filterExplanation =
 
 const lookFiltered = (rows: readonly GapRow[]) => rows.every(({ gap }) => gap.looksFiltered);
 
-/** Whether a gap was left by events that are known not to have been read. */
-function isGapOf({ hsm, from, inGapUsecs = NaN, lastSequence }: ExpiredTime, gap: HsmGap): boolean {
-  if (hsm !== gap.hsm) return false;
-  // Sequence numbers recur after a restart, so the times must agree roughly too.
-  const isNear = gap.from - hourUsecs <= from && from <= gap.to + hourUsecs;
-  return (
-    (gap.from <= inGapUsecs && inGapUsecs <= gap.to) || (isNear && lastSequence === gap.first - 1n)
-  );
-}
-
 export const gapsInLogs: Detector<GapRow> = {
   rules: ['events-missing'],
   needs: ['whole log', 'sequence numbers', 'separate HSMs'],
   *find(context) {
     const { record, toUsecs: end, unreadFromUsecs } = context.facts;
-    const expired = record.logs.flatMap((log) => log.expired ?? []);
+    const expired = record.logs.flatMap((log) => log.expired ?? []).filter((one) => !isLapse(one));
+    const lapsed = yield* context.shared(findLapsedGaps);
     const isUnread = (gap: HsmGap): boolean =>
-      gap.isBeginning || gap.to > unreadFromUsecs || expired.some((time) => isGapOf(time, gap));
+      gap.isBeginning ||
+      gap.to > unreadFromUsecs ||
+      lapsed.has(gap) ||
+      expired.some((time) => isGapOf(time, gap));
     const gaps = record.gaps.filter((gap) => !isUnread(gap) && Math.min(gap.from, gap.to) < end);
     const isOfExcerpt = (gap: HsmGap): boolean =>
       gap.isGuessed === true && !context.reviews.some((review) => mayCover(review, gap));
@@ -134,7 +130,7 @@ function describeSkipped(rows: readonly GapRow[]): Wording {
   };
 }
 
-/** A cache has a gap if nobody fetched its log for longer than the retention. */
+/** A cache cannot mark every lapse: the retention may have been raised since. */
 function guideOnFetched(rows: readonly GapRow[], context: AuditContext): Guidance | undefined {
   const { logs } = context.facts.record;
   if (!rows.some(({ gap }) => logs[logOf(gap.before)]?.isFetched === true)) return undefined;

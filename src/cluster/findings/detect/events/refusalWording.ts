@@ -226,7 +226,7 @@ export function formatNextLogin(refusals: readonly Refusal[], context: AuditCont
   const login = findLogins(refusals, context)?.loginAfter(endUsecsOf(refusals));
   if (facts.unread.overlaps(endUsecsOf(refusals), login?.timeUsecs ?? Infinity))
     return login === undefined
-      ? l10n.t('The loaded part shows no later login.')
+      ? l10n.t('{0} shows no later login.', capitalised(facts.unread.logName))
       : l10n.t('It logged in again later.');
   if (login === undefined) {
     const { heardSinceUsecs } = new Completeness(facts, history.unseenCopiesUsecs);

@@ -1,14 +1,13 @@
 import * as l10n from '@vscode/l10n';
-import { firstAtLeast } from '../../../../log/collections/binarySearch';
 import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { dayUsecs } from '../../../../log/time/units';
 import type { TimedEvent } from '../../../record/recordLog';
 import { groupBy } from '../../../../log/collections/maps';
-import { copyDelayUsecs } from '../../../record/tables/copies';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import { isListed } from '../../activity/hsmList';
+import { countMissedLogins } from '../../activity/missedLogins';
 import type { FactRow } from '../../activity/tables/factRow';
 import { type Wording, describeClause, formatDoer, nameHsm } from '../../activity/wording';
 import { formatLength, joinSentences } from '../../../phrases';
@@ -21,6 +20,7 @@ import {
   startUsecsOf,
   visitInSteps,
 } from '../../../series';
+import { UnreadTimes } from '../../../unreadTimes';
 import type { Detection, Detector } from '../detector';
 import { listTransitions, type TransitionRow } from './hsmChanges';
 import { buildAbsenceRow } from './missingEvents';
@@ -96,22 +96,6 @@ export function* hasOpenSilence(context: AuditContext): Steps<boolean> {
   return (yield* context.shared(findHsmSilences)).some(({ isOpen }) => isOpen);
 }
 
-/** How many logins the cluster logged in a time; undefined if they are too few or too close together to show a silence. */
-export function countMissedLogins(
-  fromUsecs: number,
-  toUsecs: number,
-  { facts, thresholds, history: { loginTimes } }: AuditContext,
-): number | undefined {
-  const from = firstAtLeast(loginTimes, fromUsecs + copyDelayUsecs);
-  const to = firstAtLeast(loginTimes, toUsecs - copyDelayUsecs);
-  if (to - from < thresholds.silenceLogins) return undefined;
-  // Running clients log in to an HSM that has just joined, and to no other.
-  const missed = loginTimes.subarray(from, to).filter((login) => !facts.isJoinTime(login));
-  const length = (missed.at(-1) ?? 0) - (missed[0] ?? 0);
-  const isSilence = missed.length >= thresholds.silenceLogins && length > thresholds.silenceLength;
-  return isSilence ? to - from : undefined;
-}
-
 export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[]> {
   const { facts, thresholds } = context;
   const { record, endUsecs, isPart, unreadFromUsecs } = facts;
@@ -120,16 +104,20 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
   const expiredByHsm = groupBy(allExpired, ({ hsm }) => hsm);
   for (const member of record.hsms) {
     const { name: hsm, endedUsecs, restartsUsecs, pauses } = member;
-    const expired = expiredByHsm.get(hsm) ?? [];
+    const expired = new UnreadTimes(expiredByHsm.get(hsm));
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const timeUsecs = before.timeUsecs;
       const lastUsecs = Math.min(after?.timeUsecs ?? endUsecs, unreadFromUsecs);
       // Expired events may have ended the silence, or the HSM.
-      const unknownFrom = expired.filter((one) => one.to > timeUsecs).map((one) => one.from);
-      const until = Math.min(after?.timeUsecs ?? Infinity, unreadFromUsecs, ...unknownFrom);
-      const logins = countMissedLogins(timeUsecs, until, context);
-      if (logins === undefined) return;
+      const [silence] = expired
+        .readParts(timeUsecs, Math.min(after?.timeUsecs ?? Infinity, unreadFromUsecs))
+        .filter(({ from }) => after !== undefined || from === timeUsecs)
+        .flatMap((part) => {
+          const logins = countMissedLogins(part.from, part.to, context);
+          return logins === undefined ? [] : { ...part, logins };
+        });
+      if (silence === undefined) return;
       if (facts.gapsBetween(timeUsecs + 1, lastUsecs - 1, hsm).length > 0) return;
       // Only unbroken sequence numbers prove that nothing was left unloaded.
       if (
@@ -138,8 +126,11 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
       )
         return;
       rows.push({
-        ...buildAbsenceRow({ timeUsecs, lastUsecs, hsm }, [before.ref, after?.ref]),
-        logins,
+        ...buildAbsenceRow(
+          { timeUsecs: silence.from, lastUsecs: after ? silence.to : lastUsecs, hsm },
+          [before.ref, after?.ref],
+        ),
+        logins: silence.logins,
         isOpen: after === undefined,
       });
     };

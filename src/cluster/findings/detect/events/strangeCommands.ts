@@ -131,9 +131,7 @@ function* findForeignInsertions(context: AuditContext): Steps<readonly Activity[
       key === undefined
         ? isNear(extractions, timeUsecs)
         : timeUsecs - (received ?? -Infinity) < copyDelayUsecs;
-    return (
-      !isKnown && context.facts.gapsBetween(timeUsecs - copyDelayUsecs, timeUsecs).length === 0
-    );
+    return !isKnown && !context.facts.lacksEvents(timeUsecs - copyDelayUsecs, timeUsecs);
   };
   return context.activities
     .filter(({ detail }) => isInsertion(detail))

@@ -235,7 +235,7 @@ function explainBlindSpot(
   const lack = explainLack(facts, 'whole log', 'separate HSMs');
   if (lack !== undefined) return lack;
   if (facts.lacksOtherHsms(time.at)) return oneHsmReason();
-  return facts.gapsBetween(from, time.at).length > 0
+  return facts.lacksEvents(from, time.at)
     ? l10n.t('Events are missing from the log, and could explain a difference from the list.')
     : undefined;
 }

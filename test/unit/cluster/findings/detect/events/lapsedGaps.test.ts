@@ -1,0 +1,183 @@
+import assert from 'node:assert/strict';
+import { buildVerdict } from '../../../../../../src/cluster/findings/findings';
+import { readRules } from '../../../../../../src/cluster/findings/rules/readRules';
+import { decideGate, type Verdict } from '../../../../../../src/cluster/findings/verdict';
+import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
+import { atOnce } from '../../../../../../src/log/collections/slices';
+import { daySeconds } from '../../../../../../src/log/time/units';
+import { atSecond, type Scope } from '../contexts';
+import { findingsOf, hsmIdOf, logsOf, type Script } from '../scripts';
+
+type Days = readonly [from: number, to: number];
+
+const atDay = (day: number): number => atSecond(day * daySeconds);
+
+/** A login every two hours, the first after one hour. */
+function logins(hsm: string, [from, to]: Days, user = 'signer'): string[] {
+  return Array.from({ length: (to - from) * 12 }, (_, at) => {
+    const hour = from * 24 + 2 * at + 1;
+    return `${hour * 3600} ${hsm} ${2 * hour + user.length}.1 LOGIN ${user}`;
+  });
+}
+
+/** Logins that use up their sequence numbers, but are not in the log. */
+function lost(hsm: string, days: Days): string[] {
+  return logins(hsm, days).map((line) => line.replace(/LOGIN.*/, '-'));
+}
+
+/** Thirty days of an HSM's logins, without those of some days. */
+function withGap(hsm: string, [from, to]: Days): Script {
+  return [logins(hsm, [0, from]), lost(hsm, [from, to]), logins(hsm, [to, 30])];
+}
+
+/** The same, but it restarts as those days end, which leaves no gap. */
+function withRestart(hsm: string, [from, to]: Days): Script {
+  return [logins(hsm, [0, from]), `${to * daySeconds} ${hsm} RESTART`, logins(hsm, [to, 30])];
+}
+
+/** @param hsms those whose events of these days have expired unseen */
+function audit(script: Script, hsms: string, lapses: readonly Days[], scope: Scope = {}): Verdict {
+  const logs = logsOf(script);
+  const { gaps } = new ClusterRecord(logs);
+  const expired = Array.from(hsms, hsmIdOf).flatMap((hsm) =>
+    lapses.map(([first, last]) => {
+      const [from, to] = [atDay(first), atDay(last)];
+      const gap = gaps.find((one) => one.hsm === hsm && one.from <= from && one.to >= to);
+      return { hsm, from, to, inGapUsecs: gap && (gap.from + gap.to) / 2, isLapse: true };
+    }),
+  );
+  const record = new ClusterRecord(logs.map((log) => ({ ...log, expired })));
+  return atOnce(buildVerdict(record, readRules(JSON.stringify(scope.rules ?? {})), scope));
+}
+
+function sentences(rule: string, verdict: Verdict): readonly string[] {
+  return findingsOf(rule, verdict).map(({ sentence }) => sentence);
+}
+
+describe('events that expired before they were cached', () => {
+  const lapse: Days = [10, 16];
+
+  it('are one finding with their HSM, times and count, and are not called missing', () => {
+    const verdict = audit(withGap('a', lapse), 'a', [lapse]);
+    assert.deepEqual(
+      verdict.incidents.flatMap(({ findings }) => findings.map(({ sentence }) => sentence)),
+      [
+        'The log of hsm-aaaaaaaaaaa could not be fully audited: events expired before they were cached. It lacks 72 events from 2026-03-12 07:00 to 2026-03-18 09:00 UTC.',
+      ],
+    );
+    assert.equal(decideGate(verdict, 'high'), 'fail');
+  });
+
+  it('are not counted across a restart', () => {
+    const script = [
+      logins('a', [0, 10]),
+      `${12 * daySeconds} a RESTART`,
+      lost('a', [12, 16]),
+      logins('a', [16, 30]),
+    ];
+    const verdict = audit(script, 'a', [lapse]);
+    assert.match(
+      sentences('not-audited', verdict).join(),
+      /cached\. It cannot show what happened from/,
+    );
+    assert.deepEqual(sentences('events-missing', verdict), []);
+  });
+
+  it('have a short sentence after fifteen lapses', () => {
+    const lapses = Array.from({ length: 15 }, (_, at): Days => [2 * at + 1, 2 * at + 2]);
+    const script = lapses.flatMap(([from, to]) => [
+      logins('a', [from - 1, from]),
+      lost('a', [from, to]),
+    ]);
+    assert.match(
+      sentences('not-audited', audit([...script, logins('a', [30, 31])], 'a', lapses)).join(),
+      /cached\. That happened 15 times, most recently from \S+ \S+ to \S+ \S+ UTC\. It lacks 180 events in all\.$/,
+    );
+  });
+
+  it('are reported in a period that begins among them, and not in a later one', () => {
+    const count = (day: number): number =>
+      sentences('not-audited', audit(withGap('a', lapse), 'a', [lapse], { from: atDay(day) }))
+        .length;
+    assert.deepEqual([count(13), count(17)], [1, 0]);
+  });
+
+  it('are accepted only by an exception that lasts to their end', () => {
+    const gate = (until: string) => {
+      const exception = {
+        rule: 'not-audited',
+        where: { kind: 'expired-unseen' },
+        reason: 'Paused',
+        until,
+      };
+      return decideGate(
+        audit(withGap('a', lapse), 'a', [lapse], { rules: { exceptions: [exception] } }),
+        'high',
+      );
+    };
+    assert.deepEqual([gate('2026-03-14'), gate('2026-03-18')], ['fail', 'pass']);
+  });
+
+  for (const [what, gap] of [
+    ['outlasts them', [10, 18]],
+    ['precedes them', [8, 16]],
+  ] as const) {
+    it(`leave a gap that ${what} to be reported as missing events`, () => {
+      const verdict = audit(withGap('a', gap), 'a', [lapse]);
+      assert.match(sentences('events-missing', verdict).join(), /^96 events are missing/);
+      assert.doesNotMatch(sentences('not-audited', verdict).join(), /96/);
+    });
+  }
+
+  it('do not explain a gap in which another HSM logged logins after them', () => {
+    const script = [...withGap('a', [2, 9]), ...withGap('b', [2, 8])];
+    assert.match(
+      sentences('events-missing', audit(script, 'ab', [[2, 8]])).join(),
+      /^84 events .* hsm-a+ /,
+    );
+  });
+
+  it('are no evidence that a routine stopped, and do not lower its rate', () => {
+    const verdict = audit(withRestart('a', lapse), 'a', [lapse]);
+    assert.deepEqual(sentences('routine-stopped', verdict), []);
+    assert.equal(verdict.routine[0]?.howOften, 'about 12 a day in the time that was read');
+  });
+
+  it('do not hide a routine that stays stopped, whose pause is measured without them', () => {
+    const verdict = audit([...withGap('a', lapse), logins('a', [0, 10], 'app')], 'a', [lapse]);
+    assert.match(
+      sentences('routine-stopped', verdict).join(),
+      /^app has stopped .* at least 14 days\.$/,
+    );
+  });
+
+  it('do not hide a silence of one HSM that outlasts them', () => {
+    const script = [...withGap('a', lapse), ...withRestart('b', [10, 20])];
+    assert.match(
+      sentences('hsm-silent', audit(script, 'ab', [lapse])).join(),
+      /^hsm-b+ was silent for 4 days/,
+    );
+  });
+
+  it('on one HSM do not excuse a pause in logins, which another HSM would have logged', () => {
+    const paused = (hsm: string) => [logins(hsm, [0, 10], 'app'), logins(hsm, [16, 30], 'app')];
+    const script = [
+      logins('a', [0, 30]),
+      ...withRestart('b', lapse),
+      ...paused('a'),
+      ...paused('b'),
+    ];
+    assert.match(sentences('routine-stopped', audit(script, 'b', [lapse])).join(), /^app stopped/);
+  });
+
+  it('may have created a deleted user again', () => {
+    const script = [
+      ...withRestart('a', lapse),
+      `${5 * daySeconds} a 9000.1 DELETE_USER app`,
+      `${20 * daySeconds} a 9001.1 LOGIN app`,
+    ];
+    const count = (hsms: string) =>
+      sentences('deleted-user-login', audit(script, hsms, [lapse])).length;
+    assert.deepEqual([count(''), count('a')], [1, 0]);
+  });
+});
