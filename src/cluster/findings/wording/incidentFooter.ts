@@ -70,7 +70,9 @@ export function describeEndedExceptions({ findings }: Incident): readonly string
   return distinct(sentences).slice(0, maxExceptions);
 }
 
-function formatUnreadRemark({ unread, unreadEdges, timeUsecs, lastUsecs }: Incident) {
+function formatUnreadRemark({ findings, unread, unreadEdges, timeUsecs, lastUsecs }: Incident) {
+  // A lapse is that time itself.
+  if (findings.some(({ plain }) => plain.fault === 'expired-unseen')) return false;
   if (unreadEdges.mayBeOlder)
     return l10n.t('It may have begun earlier, in the time that was not read.');
   const isCut = unreadEdges.mayBeLonger || unread.overlaps(timeUsecs, lastUsecs);
