@@ -72,6 +72,7 @@ const lastingFaults: readonly FaultKind[] = [
   'no-sequence',
   'unknown-opcodes',
   'next-page',
+  'unknown-file',
 ];
 
 function formatEnd({ facts, isPart }: Verdict, formatTime: (usecs: number) => string): string {
@@ -95,9 +96,11 @@ function describeEndState(verdict: Verdict, end: string): string | undefined {
   if (quiet !== undefined) return undefined;
   const hides = ({ kind, timeUsecs }: Fault): boolean =>
     timeUsecs === undefined ? lastingFaults.includes(kind) : kind !== 'renumbered';
-  return facts.faultsSince(facts.endUsecs - dayUsecs).some(hides)
-    ? l10n.t('Unknown, because some of the latest events could not be audited.')
-    : undefined;
+  if (facts.faultsSince(facts.endUsecs - dayUsecs).some(hides))
+    return l10n.t('Unknown, because some of the latest events could not be audited.');
+  return facts.blind.whyUnproven(facts.endUsecs, facts.endUsecs) === undefined
+    ? undefined
+    : l10n.t('Unknown, because not all logs could be read.');
 }
 
 function describeShutOut({ facts, context }: Verdict): readonly string[] {
