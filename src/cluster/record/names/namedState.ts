@@ -1,6 +1,5 @@
 import { userKey } from '../../../log/table/sender';
 import type { ListingTime } from '../../../log/listings/listing';
-import { lastNotAbove } from '../../../log/collections/binarySearch';
 import { roleOfCliName } from '../../../log/reference/userTypes';
 import type { ClusterRecord } from '../clusterRecord';
 import {
@@ -10,9 +9,9 @@ import {
   type UserState,
 } from '../clusterState';
 import { describeCreation } from '../senders';
-import type { NumberList } from '../tables/columns';
 import type { NamedKey, UserWithListing } from './clusterNames';
 import type { ComparedListing } from './comparedListings';
+import { findLockedAt } from './listedLocks';
 
 /* The state of a cluster with what its listings add. Unknown values are null. */
 
@@ -71,10 +70,7 @@ export function buildNamedState(record: ClusterRecord, atUsecs: number): NamedSt
   const otherUsers = listedUsers.filter(
     (user) => !users.has(userKey(user.name)) && isUnseen(record, user, atUsecs),
   );
-  const locked = listedUsers.flatMap(({ name, isLocked }) =>
-    isLocked ? record.userName(name) : [],
-  );
-  const logins = locked.length === 0 ? undefined : record.logins.timesOf(locked);
+  const locked = findLockedAt(record, listedUsers, atUsecs);
   return {
     ...state,
     keys: [
@@ -88,25 +84,11 @@ export function buildNamedState(record: ClusterRecord, atUsecs: number): NamedSt
       return Object.assign({}, user, {
         role,
         mfa: listed?.hasMfa ?? null,
-        locked: lockAt(listed, logins?.get(record.userName(user.name)), atUsecs),
+        locked: listed?.isLocked === false ? false : locked.has(userKey(user.name)) || null,
       });
     }),
     listings,
   };
-}
-
-/** Whether a user is locked at a time; null if a login lies between that time and the listed lock. */
-function lockAt(
-  user: UserWithListing | undefined,
-  logins: NumberList | undefined,
-  at: number,
-): boolean | null {
-  if (user?.isLocked !== true) return user?.isLocked ?? null;
-  const { time } = user.listing;
-  const [from, to] = at > time.at ? [time.at, at] : [at, time.at];
-  if (logins === undefined) return true;
-  const last = lastNotAbove(logins.length, (index) => logins.at(index), to);
-  return last >= 0 && logins.at(last) > from ? null : true;
 }
 
 /** Whether a listing shows that a key exists at a time, although the log does not. */

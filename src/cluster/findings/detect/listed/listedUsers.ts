@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { userKey } from '../../../../log/table/sender';
 import type { ListedUser } from '../../../../log/listings/listing';
 import type { ComparedListing } from '../../../record/names/comparedListings';
+import { findLockedAt } from '../../../record/names/listedLocks';
 import { formatUsers } from '../../activity/actionWording';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { formatNames } from '../../../phrases';
@@ -143,8 +144,9 @@ function findLockedUsers(
       (one) => one.users.includes(user) && one.last > login && one.time <= listing.time.at,
     );
   };
+  const lockedAtEnd = findLockedAt(facts.record, users, facts.endUsecs);
   const locked = users
-    .filter((one) => one.isLocked === true && !(lastLogin(facts, one.user) > one.listing.time.at))
+    .filter(({ name }) => lockedAtEnd.has(userKey(name)))
     .map((one) => ({ ...one, sinceUsecs: lastUnlocked(facts, one), amounts: { lockouts: 1 } }));
   const describe = describer((who, own) =>
     own.length === 1 ? l10n.t('{0} is locked', who) : l10n.t('{0} are locked', who),

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../../../src/cluster/findings/verdict';
+import { buildNamedState } from '../../../../../../src/cluster/record/names/namedState';
 import type { NamedListing } from '../../../../../../src/log/listings/listing';
 import { keyList, userList, verboseKey } from '../../../../../fixtures/listings';
 import { daySeconds, times } from '../../scenarios/scenario';
@@ -124,6 +125,34 @@ describe('a locked user', () => {
       ),
       ['medium', 'medium'],
     );
+  });
+
+  describe('in a period that ends before the list', () => {
+    const [earlier, later] = [daySeconds, 4 * daySeconds];
+    const reset = onEach('ab', later, '9.1 CHANGE_PSWD bob');
+    const onBoth = times(3, (at) => onEach('ab', earlier + 20 * at, '2.1 LOGIN bob !163'));
+    const cases: Record<string, [Script, isLocked: boolean]> = {
+      'its fifth wrong password came in the period': [[refusals(earlier), refusals(later)], true],
+      'the log lacks events of the period': [[`${earlier} a 0.0 -`, login(500)], true],
+      'its wrong passwords came later': [[refusals(later)], false],
+      'two HSMs had logged only three of them by then': [[...onBoth, refusals(later)], false],
+      'it logged in later': [[login(later)], false],
+      'it got a new password later': [[reset, refusals(later + 60)], false],
+      'the log shows that it had no wrong password by then': [[login(500)], false],
+    };
+    for (const [title, [script, isLocked]] of Object.entries(cases))
+      it(`is ${isLocked ? 'locked' : 'not locked'} in the findings and the state if ${title}`, () => {
+        const to = atSecond(2 * daySeconds);
+        const verdict = audit([lockedUsers('bob', 5 * daySeconds)], script, { to });
+        const { users: all } = buildNamedState(verdict.facts.record, to);
+        assert.deepEqual(
+          [
+            findingsOf('user-locked', verdict).length,
+            all.find(({ name }) => name === 'bob')?.locked,
+          ],
+          isLocked ? [1, true] : [0, null],
+        );
+      });
   });
 
   it('keeps its level if its only incident is about something else', () => {
