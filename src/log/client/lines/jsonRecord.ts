@@ -5,6 +5,7 @@ import { maskSecrets } from '../../text/secrets';
 import { findClientMessage } from '../reference/messages';
 import { hsmInSentence, isErrorLevel, isErrorText } from './errorForms';
 import { looksLikeClientLog } from './looksLikeClientLog';
+import { normaliseLevel } from './shownLevel';
 
 /** The names that members of each role have, in upper or lower case. `a.b` also matches a member `b` within `a`. */
 const memberPaths = {
@@ -278,7 +279,20 @@ export function findRecordLevel(record: JsonRecord): string | undefined {
     const other = findMember(record, (one) => isLevel(one) && !isLooseLevel(one));
     if (other?.depth === depth || depth > (findMainMessage(record)?.depth ?? depth)) level = other;
   }
+  if (level !== undefined && /^\d/.test(level.value)) level = findOtherName(record, level) ?? level;
   return level?.value ?? (record.members.some(({ name }) => name === '@t') ? 'info' : undefined);
+}
+
+/**
+ * The name beside a level's number, if the two disagree. Python's number for a level is pino's for the level below. Where
+ * they agree, the number stays, because it shows that the record's `name` is a service, as in Bunyan.
+ */
+function findOtherName({ members }: JsonRecord, number: RecordMember): RecordMember | undefined {
+  const named = members.find(
+    ({ name, depth }) => depth === number.depth && /^level_?name$/i.test(name),
+  );
+  const level = normaliseLevel(named?.value ?? '');
+  return level === undefined || level === normaliseLevel(number.value) ? undefined : named;
 }
 
 /** Whether it may be a setting or a rating. That is the level only beside the message, and without another one there. */

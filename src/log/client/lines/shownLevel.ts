@@ -16,7 +16,12 @@ const levels = new Map(
   ),
 );
 
+/** `ERROR` for any of its spellings; undefined for an unknown one. */
+export function normaliseLevel(spelling: string): string | undefined {
+  return levels.get(spelling.toLowerCase());
+}
+
 /** The level that the client printed, or else that of the line's JSON record. It is for output only, and decides no verdict. */
 export function shownLevel({ level, recordLevel = '' }: ClientLine): string | undefined {
-  return level ?? levels.get(recordLevel.toLowerCase());
+  return level ?? normaliseLevel(recordLevel);
 }

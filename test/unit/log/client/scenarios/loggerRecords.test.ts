@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { indexClientLog } from '../../../../../src/log/client/indexing/clientIndex';
 import { explanationOf } from '../../../../../src/log/client/lines/describeClientLine';
+import { shownLevel } from '../../../../../src/log/client/lines/shownLevel';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { hourMs, msToUsecs } from '../../../../../src/log/time/units';
 import { otherText, recordWrappings } from '../../../../fixtures/recordWrappings';
@@ -48,7 +49,7 @@ describe('the body of a JSON record', () => {
   });
 
   it('keeps a request without a time or a level from being shown as text', () => {
-    const record = { path: '/sign', headers: { cookie: 'sid=Kvwxq83' }, body: 'hello' };
+    const record = { path: '/sign', headers: { visitor: 'sid=Kvwxq83' }, body: 'hello' };
     assert.deepEqual(read(JSON.stringify(record)).texts, ['(message not shown)']);
     const failure = 'HSM connection failed';
     for (const body of [failure, JSON.stringify({ error: failure, card: '4111' })]) {
@@ -212,8 +213,8 @@ describe('a record of log4js', () => {
     assertRows(log4js('INFO', 'Token', 'Kvwxq83'), ['Token']);
     assertRows(log4js('INFO', 'Mail', { body: 'Your HSM account is Kvwxq83' }), ['Mail']);
     assertRows(log4js('INFO', 'Request', 'GET /hsm/keys sid=Kvwxq83'), ['Request']);
-    assertRows(log4js('INFO', 'Request', { cookie: 'sid=Kvwxq83' }, 7, 'Kvwxq83'), ['Request']);
-    assertRows(log4js('INFO', { cookie: 'sid=Kvwxq83' }, 'Kvwxq83'), ['(message not shown)']);
+    assertRows(log4js('INFO', 'Request', { visitor: 'sid=Kvwxq83' }, 7, 'Kvwxq83'), ['Request']);
+    assertRows(log4js('INFO', { visitor: 'sid=Kvwxq83' }, 'Kvwxq83'), ['(message not shown)']);
   });
 
   it('is one failure with the errors among its arguments', () => {
@@ -269,6 +270,38 @@ describe('a record of log4js', () => {
       JSON.stringify({ startTime: time, level: 'info', data: ['Kvwxq'] }),
     );
     assert.deepEqual([texts, log.times[0]], [['(message not shown)'], NaN]);
+  });
+});
+
+describe('a record with a number and a name for its level', () => {
+  const judge = (record: object) => {
+    const { log } = read(`${JSON.stringify({ time, ...record })}\n`);
+    return [shownLevel(log.line(0)), log.failures.length];
+  };
+
+  it('has the level that Python names, whose numbers are lower than pino’s', () => {
+    const levels = ['DEBUG', 'INFO', 'WARNING', 'ERROR', 'CRITICAL'].map((levelname, at) =>
+      judge({ level: 10 * (at + 1), levelname, message: 'the HSM did not answer' }),
+    );
+    assert.deepEqual(levels, [
+      ['DEBUG', 0],
+      ['INFO', 0],
+      ['WARN', 0],
+      ['ERROR', 1],
+      ['FATAL', 1],
+    ]);
+  });
+
+  it('has a logger in “name” if it is Python’s, and a service if it is Bunyan’s', () => {
+    const record = { name: 'hsm-signer', msg: 'the database is down' };
+    assert.deepEqual(judge({ ...record, level: 40, levelname: 'ERROR' }), ['ERROR', 1]);
+    assert.deepEqual(judge({ ...record, level: 50, levelName: 'error' }), ['ERROR', 0]);
+  });
+
+  it('keeps the number if the name is unknown or belongs to another object', () => {
+    const record = { level: 50, msg: 'the HSM did not answer' };
+    assert.deepEqual(judge({ ...record, levelname: 'AUDIT' }), ['ERROR', 1]);
+    assert.deepEqual(judge({ ...record, job: { levelname: 'INFO' } }), ['ERROR', 1]);
   });
 });
 
