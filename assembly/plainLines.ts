@@ -30,6 +30,10 @@ const despiteLevel = 4;
 const inError = 8;
 const ofLevel = 16;
 const ofException = 32;
+const ofToken = 64;
+
+/** Where the message begins that `isOneRecord` has found last; 0 if it found none. */
+let messageAt: usize = 0;
 
 /**
  * Adds the clue at the start of `source`. It has three letters or more; there is room for 1023.
@@ -77,11 +81,18 @@ function firstId(line: usize, end: usize, isJson: bool): i32 {
   let sets = 0;
   for (let at = line; at < end && !(sets & always); at++) sets |= setsAt(at);
   if (sets & always || hasOddByte(line, end)) return -1;
+  if (sets & ofToken && (!isJson || mayHaveTokenInMessage(end))) return -1;
   if (!(sets & ofForm)) return 0;
   if (isJson) return -1;
   if (!(sets & (inError | ofException)) && hasErrorLevel(line, end)) return errorIds;
   if (!(sets & (inError | ofLevel)) && beginsWithException(line)) return exceptionIds;
   return sets & despiteLevel || !hasLowLevel(line, end) ? -1 : 0;
+}
+
+function mayHaveTokenInMessage(end: usize): bool {
+  if (messageAt == 0) return true;
+  for (let at = messageAt; at < end && load<u8>(at) != 0x22; at++) if (setsAt(at) & ofToken) return true;
+  return false;
 }
 
 /**
@@ -167,6 +178,7 @@ const lastLineEnd: u16 = 0x226e; // n"
  */
 function isOneRecord(line: usize, end: usize): bool {
   let messages = 0;
+  messageAt = 0;
   for (let block = line; block < end - 1; block += 16) {
     const bytes = v128.load(block);
     const within = (1 << min(16, i32(end - 1 - block))) - 1;
@@ -183,7 +195,8 @@ function isOneRecord(line: usize, end: usize): bool {
       const colon = at + (load<u8>(at, 4) == 0x20 ? 5 : 4);
       const value = colon + (load<u8>(colon, 1) == 0x20 ? 2 : 1);
       if (++messages > 1 || load<u8>(colon) != 0x3a || load<u8>(value) != 0x22) return false;
-      const first = load<u8>(value, 1);
+      messageAt = value + 1;
+      const first = load<u8>(messageAt);
       if (first < 0x20 || first == 0x22 || first == 0x5c) return false;
     }
   }

@@ -21,7 +21,7 @@ export interface ClientLog extends ClientRows {
   /** Whether the file is newest first, so that the rows have its records in reverse. */
   readonly isReversed: boolean;
   readonly orderDoubt: OrderDoubt | undefined;
-  /** The whole JSON record that a row is from, without passwords. It may have cookies, so only the explorer's details show it. */
+  /** The whole JSON record that a row is from, without its secrets. It may still be private, so only the explorer's details show it. */
   recordText(row: number): string | undefined;
   /** Which of the records in its line of the file a row is, from 0. */
   recordInLine(row: number): number;

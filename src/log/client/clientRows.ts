@@ -1,5 +1,6 @@
 import type { ClientLine } from './lines/clientLine';
 import type { LinePattern } from './indexing/linePattern';
+import type { RecordTest } from './indexing/rowTexts';
 
 /** Indexed lines: one row for each record or application line, in file order unless `LogOrder` reverses it. Text is read on demand. */
 export interface ClientRows {
@@ -27,8 +28,9 @@ export interface ClientRows {
   /**
    * Like `text`, with the JSON record that it is from. For searches only.
    * @param isForWord whether to leave out the names of members that are false, 0, null or empty
+   * @param isNeeded tells from the text and the unmasked record whether to add the record, because masking it is slow
    */
-  searchedText(row: number, isForWord?: boolean): string;
+  searchedText(row: number, isForWord?: boolean, isNeeded?: RecordTest): string;
   /** A number for `isSameSource`. */
   source(row: number): number;
   /** In the file, from 1. */

@@ -206,10 +206,16 @@ function buildTextTest(
     const mayBeMask = hasSecret && wanted.includes('*');
     return (mayBeMask || possible.test(withoutBlanks(fold(text + searched)))) && 'open';
   });
+  const compact = withoutBlanks(wanted);
+  // A mask only takes text away, and leaves asterisks.
+  const needsRecord = (text: string, record: string): boolean =>
+    !fold(text).includes(wanted) &&
+    (wanted.includes('*') || withoutBlanks(fold(record)).includes(compact));
   return (row) => {
     const pattern = log.pattern(row);
     const answer = pattern === undefined ? 'open' : answerOf(pattern);
-    return answer === 'open' ? fold(log.searchedText(row, isWord)).includes(wanted) : answer;
+    if (answer !== 'open') return answer;
+    return fold(log.searchedText(row, isWord, needsRecord)).includes(wanted);
   };
 }
 

@@ -1,9 +1,26 @@
 /** The names of variables, options and members that hold a secret. */
+import { afterHarmlessName, randomValue } from './tokenValues';
 
 /** A word that says secret whatever follows it: `passwordFile`, `SECRET_ACCESS_KEY`. */
 const clearWord = String.raw`(?:passw(?:or)?d|pass[_-]?phrase|pswd|pwd|secret|credential|creds)[\w.-]{0,40}`;
 /** A word that also begins harmless ones, such as “ping”, so only a few endings count: `passin`, `pin2`, `PIN_USER`. */
 const shortWord = String.raw`(?:pass|pin|[_-]pw|_cred)(?:in|out|code|value|number|\d{1,3})?(?:[_.-][\w.-]{1,40})?`;
+/** The attributes of PKCS #11 that hold a key's secret bytes. */
+export const keyAttribute = 'CKA_(?:VALUE|PRIVATE_EXPONENT|PRIME_[12]|EXPONENT_[12]|COEFFICIENT)';
+/** `access_token`, `X-Auth-Token`, but not `validToken`. */
+const signInToken = '(?<=(?:access|refresh|auth|api|bearer|vault|[cx]srf|(?<!val)id)[ _-]?)tokens?';
+/** A page, a request that may be repeated, or the HSM. AWS's session tokens have a pattern of their own. */
+const harmlessToken =
+  'next|page|forward|backward|continuation|client|idempotency|hsm|pkcs11|slot|session|security';
+/** In PKCS #11 a token is the HSM, so any other counts only before a random value. */
+const otherToken = String.raw`(?<!(?:${harmlessToken})[:_-]?)token(?=(?:[\s"'\\:=,>([]|\bvalue\b){1,32}${randomValue})`;
+/** A word that says secret only at the end of a name, unlike in `apiKeyId` or `CKA_VALUE_LEN`, and not before an error. */
+const finalWord = String.raw`(?:api[ _-]?keys?|cookies?|${keyAttribute}|(?=token)(?:${signInToken}|${otherToken}))(?![\w-]|${afterHarmlessName})`;
+/** Each of those words has one of these. */
+export const tokenClues = [
+  ...['token', 'cookie', 'apikey', 'api key', 'api_key', 'api-key'],
+  ...['CKA_VALUE', 'CKA_PRIVATE_', 'CKA_PRIME_', 'CKA_EXPONENT_', 'CKA_COEFF'],
+];
 /** The end of a name that holds nothing. */
 const harmlessName = [
   // A code or an opcode: `CKR_PIN_INCORRECT`
@@ -16,6 +33,8 @@ const harmlessName = [
   String.raw`\.(?:java|go|py|rs|c|js)`,
 ].join('|');
 
-/** The end of a name that says password, from that word on: `keystorePass`, `HSM_PWD`, `so-pin`. */
-export const name = String.raw`(?:${clearWord}|${shortWord})(?![\w-])(?<!${harmlessName})`;
+/** The end of a name that says secret, from that word on: `keystorePass`, `HSM_PWD`, `so-pin`, `X-Api-Key`. */
+export const name = String.raw`(?:${clearWord}|${shortWord}|${finalWord})(?![\w-])(?<!${harmlessName})`;
+/** Those of them whose value is a `tokenValue`. */
+export const tokenName = `${finalWord}(?<!${harmlessName})`;
 export const wholeName = String.raw`[\w.-]{0,64}?${name}`;

@@ -1,7 +1,8 @@
 /** The patterns that find a secret within one line, and the words they are built from. */
 import { bareSessionToken, privateKey, sessionToken } from './encodedSecrets';
 import { failureWords } from './failureWords';
-import { name, wholeName } from './secretName';
+import { name, tokenClues, tokenName, wholeName } from './secretName';
+import { randomValue, tokenValue } from './tokenValues';
 
 /** What continues a command on the next line in sh, PowerShell and cmd. */
 export const continuation = '[\\\\`^]';
@@ -19,7 +20,7 @@ const value = String.raw`(?!\*{4,}(?!\S)|${continuation}\s*$)(?:${inEscapedQuote
 const quotedUser = String.raw`["'][A-Za-z][\w.-]{0,63}:`;
 const spacedPassword = String.raw`(?![\s/])[^"@]{1,256}`;
 
-/** Every pattern needs one of these in any case, the `@` of `user:…@library`, or a `library` (see `formClues`). */
+/** Every pattern needs one of these or of `tokenClues` in any case, the `@` of `user:…@library`, or a `library` (see `formClues`). */
 export const secretClues = [
   ...['pass', 'pswd', 'pwd', 'pin', 'secret', 'cred', '_pw', '-pw', 'identified'],
   ...['toCharArray', 'SecureString', 'value:', 'migrate using', 'sqlplus', ' -k ', '-lp '],
@@ -39,10 +40,10 @@ export const secretClues = [
     '/p ',
   ],
 ];
-export const clue = new RegExp(
-  String.raw`${secretClues.join('|')}|(?:^|")-p|"value":|[-/]p[\s"\\]|@(?<=(?::[^\s@]{1,256}|${quotedUser}${spacedPassword})@)`,
-  'i',
-);
+const passwordClue = String.raw`${secretClues.join('|')}|(?:^|")-p|"value":|[-/]p[\s"\\]|@(?<=(?::[^\s@]{1,256}|${quotedUser}${spacedPassword})@)`;
+export const clue = new RegExp([passwordClue, ...tokenClues].join('|'), 'i');
+/** Narrower than `clue`: a token that is masked already, or is none, needs no further pattern. */
+export const openClue = new RegExp(`${passwordClue}|${tokenName}`, 'i');
 
 /** @param before the pattern that precedes the secret */
 export function secretAfter(before: string, flags = 'gi'): RegExp {
@@ -122,6 +123,11 @@ const wordInProse = String.raw`(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`;
 
 /** Applied in this order. The first group of each is kept, and the rest of its match is masked. */
 export const secretPatterns = {
+  // X-Api-Key: …, ?access_token=…&, Cookie: …; …, CKA_VALUE = (16) "…". It is first, so that no other takes more than the value.
+  token: new RegExp(
+    String.raw`(${tokenName}(?:(?:${quote}\]?)?\s{0,16}(?:=>|:=|=|:(?!:))\s{0,16}(?:\(\d+\) )?|, (?=b["'])| (?=${randomValue})))(?:${tokenValue})`,
+    'gi',
+  ),
   // "HSM_PASSWORD=… …", 'pass:… …', -u "user:… …": the quote opens before the name
   quotedAssignment: new RegExp(
     String.raw`((?<![^\s[(,=:\\])(["'])(?:[^\s"']{0,200}?${name}[=:]|(?<=\s(?:-u|--user)[ =].)[\w.-]{1,64}:))(?![\s"']|CKR_)(?:\\.|(?!\2)[^\\])+(?=\2|$)`,

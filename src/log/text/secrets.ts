@@ -3,7 +3,7 @@ import { errorAfterName, failureAfterName, failureName } from './failureWords';
 import { pinShape } from './pinShape';
 import { withoutColours } from './printable';
 import { addMasks, findMaskedRanges, mask, maskQuotedStrings } from './quotedSecrets';
-import { name, wholeName } from './secretName';
+import { keyAttribute, name, wholeName } from './secretName';
 import {
   afterPrefix,
   blockMark,
@@ -12,6 +12,7 @@ import {
   harmlessValues,
   loginCall,
   loginOption,
+  openClue,
   quote,
   secretAfter,
   secretPatterns,
@@ -19,10 +20,11 @@ import {
   valueMember,
 } from './secretPatterns';
 
-const secrets = Object.values(secretPatterns);
+const { token, ...laterPatterns } = secretPatterns;
+const secrets = Object.values(laterPatterns);
 
 /**
- * Masks passwords, PINs, private keys and session tokens in text from a command, an environment, a configuration or a
+ * Masks passwords, PINs, keys, tokens and cookies in text from a command, an environment, a configuration or a
  * tool transcript, and in the strings that it quotes. Such text also loses its colours, which can stand between a
  * command's words.
  * @param above the `nextMaskContext` of the line before the text
@@ -31,6 +33,12 @@ export function maskSecrets(text: string, above = ''): string {
   const plain = withoutColours(text);
   const result = maskLines(plain, above, 0);
   return result === plain ? text : result;
+}
+
+/** Whether a text has a secret whose mask could run on into what is appended to it. That of a token ends with the token. */
+export function hasOpenSecret(text: string): boolean {
+  const rest = maskMatches(text, token);
+  return maskSecrets(rest) !== rest || announcesSecret(text);
 }
 
 /** @param depth how many quoted strings enclose the text */
@@ -111,7 +119,9 @@ export function maskWithPins(text: string, maskOthers: (text: string) => string,
 function maskLine(text: string, patterns = secrets): string {
   const maskOthers = (line: string): string => {
     const result = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${mask}`) : line;
-    return clue.test(line) ? patterns.reduce(maskMatches, result) : result;
+    if (!clue.test(line)) return result;
+    const rest = maskMatches(result, token);
+    return openClue.test(rest) ? patterns.reduce(maskMatches, rest) : rest;
   };
   const from = library.test(text) ? 0 : text.search(credentials);
   return from < 0 ? maskOthers(text) : maskWithPins(text, maskOthers, from);
@@ -143,7 +153,9 @@ const openLabel = new RegExp(String.raw`${name}(?:${quote})?(?:\s*[:=]|>)$`, 'i'
 const betweenNameAndValue = /\b(?:type|description)\\?"?: /i;
 const openBlock = new RegExp(String.raw`${name}["']?: *${blockMark}$`, 'i');
 const openCall = new RegExp(`${loginCall}$`, 'i');
-const openDump = new RegExp(String.raw`${tracedPin} (?:\S+ \/ \d+|\[size[^\]]*\])$`);
+const openDump = new RegExp(
+  String.raw`(?:${tracedPin} |${keyAttribute} +)(?:\S+ \/ \d+|\[size[^\]]*\])$`,
+);
 /** Passed on in place of the lines of a secret YAML block, indented like the block's name. */
 const inBlock = '(password block)';
 /** Likewise for a value without quotes, which may go on in indented lines that are no `name: value`. */

@@ -73,10 +73,11 @@ describe('a log of pino', () => {
     assert.doesNotMatch(JSON.stringify(seen), /Qm7xT2|hunter22/);
   });
 
-  it('has the whole record in the details, without its password', async () => {
+  it('has the whole record in the details, without its password or cookie', async () => {
     await window().openFile('lines.log');
     await editorAction(window(), 'Open Log Decoded');
     await readDetails('server started', '"pin":****');
+    await readDetails('request completed', '"cookie":****');
     for (const theme of ['Light Modern', 'Dark High Contrast'] as const) {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await readDetails('order accepted', '"keyLabel":"invoices"');

@@ -125,8 +125,8 @@ export class ClientIndex {
           withRowTime(texts.line(at), (times[row] ?? NaN) / 1000, form),
         ),
       text: (row) => cursor.read(row, (at, texts) => texts.text(at, pattern(row))),
-      searchedText: (row, isForWord) =>
-        cursor.read(row, (at, texts) => texts.searchedText(at, pattern(row), isForWord)),
+      searchedText: (row, isForWord, isNeeded) =>
+        cursor.read(row, (at, texts) => texts.searchedText(at, pattern(row), isForWord, isNeeded)),
       recordText: (row) => cursor.read(row, (at, texts) => texts.recordText(at)),
       source: (row) => cursor.read(row, (at, _, part) => part.threads?.[at] ?? 0),
       timeMs: (row) => (Number.isNaN(times[row]) ? undefined : (times[row] ?? 0) / 1000),

@@ -10,7 +10,13 @@ import type { LinePattern } from './linePattern';
 import type { PieceBytes } from './pieceBytes';
 import type { PieceColumns } from './pieceColumns';
 import { RowLink, selectRecordRows, type RecordRows } from './recordRows';
-import { ClientRowTexts, withRowTime, decodeLineBytes, type ClientFileForm } from './rowTexts';
+import {
+  ClientRowTexts,
+  withRowTime,
+  decodeLineBytes,
+  type ClientFileForm,
+  type RecordTest,
+} from './rowTexts';
 
 /** An indexed chunk of complete lines. Kinds are local to the piece: one per pattern and one per unmatched line. */
 export class ClientPiece implements ClientRows {
@@ -166,8 +172,8 @@ export class ClientPiece implements ClientRows {
     return this.texts.text(row, this.pattern(row));
   }
 
-  searchedText(row: number, isForWord?: boolean): string {
-    return this.texts.searchedText(row, this.pattern(row), isForWord);
+  searchedText(row: number, isForWord?: boolean, isNeeded?: RecordTest): string {
+    return this.texts.searchedText(row, this.pattern(row), isForWord, isNeeded);
   }
 
   source(row: number): number {

@@ -1,5 +1,6 @@
 import { maskRecord, maskRecordLine } from '../../containers/json/recordSecrets';
 import { mask } from '../../text/quotedSecrets';
+import { tokenClues } from '../../text/secretName';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine, decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { explanationOf, reportsFailure } from '../lines/describeClientLine';
@@ -37,7 +38,7 @@ export interface LinePattern {
   readonly text: string | undefined;
   /** Likewise the JSON record that is searched with them; empty if there is none. It is not masked. */
   readonly searched?: string;
-  /** Whether `searched` has a secret. It may then only rule a match out, or a search could confirm the secret. */
+  /** Whether `searched` may have a secret. It may then only rule a match out, or a search could confirm the secret. */
   readonly hasSecret?: boolean;
   /** Whether `text` is the whole line, with no wrapper or colours. */
   readonly isBare: boolean;
@@ -140,7 +141,7 @@ export function learnLinePattern(
     sample: isRow ? { ...sample, isSample: true } : undefined,
     text,
     searched,
-    hasSecret: isRecordMasked(record) || isRecordMasked(trial),
+    hasSecret: mayHaveSecret(record) || mayHaveSecret(trial),
     isBare: record.text === whole,
     time: time ?? (stamp && 'unread'),
     zoneMs: stamp && time ? zoneOf(stamp, time) : 0,
@@ -162,8 +163,12 @@ function showsSecret(record: WrappedRecord): boolean {
   return maskRecordLine(record) !== record.text;
 }
 
-function isRecordMasked({ searched }: WrappedRecord): boolean {
-  return searched !== undefined && maskRecord(searched, []).includes(mask);
+/** Masking is slow, and a web server has one of these in every record. */
+const likelySecret = new RegExp(['authorization', ...tokenClues].join('|'), 'i');
+
+function mayHaveSecret({ searched }: WrappedRecord): boolean {
+  if (searched === undefined) return false;
+  return likelySecret.test(searched) || maskRecord(searched, []).includes(mask);
 }
 
 /** Puts `anyDigit` where a trial line differs; undefined if the trial changes the length. */

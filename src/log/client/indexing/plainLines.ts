@@ -1,3 +1,4 @@
+import { tokenClues } from '../../text/secretName';
 import { secretClues } from '../../text/secretPatterns';
 import { causeMarks } from '../lineRoles';
 import { decodeRecord } from '../lines/decodeClientLine';
@@ -43,10 +44,20 @@ const errorClues = [...traceClues, ...causeMarks, ...nameClues, 'ProviderExcepti
 const levelClues = [...levels, 'trace', 'debu', 'info', 'vrb]', 'dbg]', 'inf]', 'notice'];
 const exceptionClues = ['exception', 'error:'];
 
+/**
+ * In JSON, `tokenClues` count only in the message, which may announce a secret on the next line. A web server has a cookie in
+ * every record, and a plain record is masked when it is read.
+ */
 export function buildClueSets(): readonly (readonly string[])[] {
-  const sets = [clues, formClues, anyLevelClues, errorClues, levelClues, exceptionClues].map(
-    minimiseClues,
-  );
+  const sets = [
+    clues,
+    formClues,
+    anyLevelClues,
+    errorClues,
+    levelClues,
+    exceptionClues,
+    tokenClues,
+  ].map(minimiseClues);
   if (sets.flat().length > 1023) throw new RangeError('too many clues');
   return sets;
 }

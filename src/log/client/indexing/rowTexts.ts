@@ -89,6 +89,9 @@ export function decodeLineBytes(bytes: Uint8Array, start = 0, end = bytes.length
   return utf8.decode(end - start === bytes.length ? bytes : bytes.subarray(start, end));
 }
 
+/** Tests a row's text together with its unmasked JSON record. */
+export type RecordTest = (text: string, record: string) => boolean;
+
 /** Rereads indexed rows from their bytes. */
 export class ClientRowTexts {
   /** Caches the last line read: its range, its records and its continuation line. */
@@ -118,10 +121,15 @@ export class ClientRowTexts {
   }
 
   /** The other members of a record are searched with its first line, and with each that reports a failure. */
-  searchedText(row: number, pattern?: { readonly isBare: boolean }, isForWord = false): string {
+  searchedText(
+    row: number,
+    pattern?: { readonly isBare: boolean },
+    isForWord = false,
+    isNeeded?: RecordTest,
+  ): string {
     const text = this.text(row, pattern);
     const searched = pattern?.isBare === true ? undefined : this.record(row).searched;
-    if (searched === undefined) return text;
+    if (searched === undefined || isNeeded?.(text, searched) === false) return text;
     const isFirst = this.records[(this.ranges.parts?.[row] ?? 0) - 1]?.searched !== searched;
     const isShort = searched.length < 1 << 16;
     const isLead = isFirst || (isShort && clientOutcome(this.line(row)) === 'failure');

@@ -1,6 +1,6 @@
-/** What is shown of a JSON record. Its other members may be cookies or tokens, which masking does not recognise. */
+/** What is shown of a JSON record. Its other members may hold secrets that masking does not recognise. */
 import { unescapeJson } from '../../containers/json/jsonTree';
-import { announcesSecret, maskSecrets } from '../../text/secrets';
+import { hasOpenSecret } from '../../text/secrets';
 import { failedAnswer } from './cliAnswers';
 import { hasHsmName, hsmInSentence } from './errorForms';
 import { findMainMessage, isMessage, type JsonRecord, type RecordMember } from './jsonRecord';
@@ -98,9 +98,9 @@ function joinErrors(
   return [{ member, text: appendMembers(first.text, added) }];
 }
 
-/** A text with a secret stays apart, to be masked by itself. */
+/** A text with a password stays apart, to be masked by itself. */
 export function isJoinable(text: string): boolean {
-  return !ownStructure.test(text) && maskSecrets(text) === text && !announcesSecret(text);
+  return !ownStructure.test(text) && !hasOpenSecret(text);
 }
 
 /** Leaves out those whose value the text has already. */

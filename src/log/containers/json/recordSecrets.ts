@@ -17,7 +17,11 @@ export interface QuotedLine extends UnmaskedLine {
 }
 
 /** A sentence such as “Invalid password” is no name. */
-const secretName = new RegExp(`(?<!(?:invalid|incorrect|wrong|bad) )${name}$`, 'i');
+const secretName = new RegExp(`(?<!(?:invalid|incorrect|wrong|bad) )(?:${name}|token)$`, 'i');
+/** Whether a token's name counts depends on its value. This matches where the name ends, with the value after it. */
+const nameBeforeValue = new RegExp(`(?<=${name})`, 'iy');
+/** Enough of a value to tell a token from an error. */
+const maxValueStart = 128;
 const word = /[^\s"]+/g;
 const lineBreak = /[\r\n]\s*/g;
 const nameEnd = /(?<=\w)" ?: +/g;
@@ -42,9 +46,16 @@ export function maskRecord(saved: string, lines: readonly QuotedLine[]): string 
 export function findSecretValues(json: string, tree?: JsonNode): readonly JsonNode[] {
   const textOf = (one?: JsonNode) => (one?.kind === 'string' ? json.slice(one.start, one.end) : '');
 
+  function holdsSecret(name: string, { start, end }: JsonNode): boolean {
+    if (!secretName.test(name)) return false;
+    const value = json.slice(start, Math.min(end, start + maxValueStart));
+    nameBeforeValue.lastIndex = name.length;
+    return nameBeforeValue.test(`${name}":"${value}"`);
+  }
+
   function find(node: JsonNode, isSecret: boolean): readonly JsonNode[] {
     if (node.children.length === 0) return isSecret ? [node] : [];
-    const isEntry = node.children.some(
+    const entry = node.children.find(
       (one) => /(?:name|key)$/i.test(one.name ?? '') && secretName.test(textOf(one)),
     );
     let above: string | undefined;
@@ -56,7 +67,8 @@ export function findSecretValues(json: string, tree?: JsonNode): readonly JsonNo
       const isAnnounced = above !== undefined && maskSecrets(line, above) !== maskSecrets(line);
       // What follows `-p` may be a port.
       above = line === '-p' ? undefined : nextMaskContext(line, above);
-      const isNamed = secretName.test(name) || (isEntry && /value$/i.test(name));
+      const isNamed =
+        holdsSecret(name, child) || (/value$/i.test(name) && holdsSecret(textOf(entry), child));
       return find(child, isSecret || isNamed || isAnnounced);
     });
   }

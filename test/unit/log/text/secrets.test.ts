@@ -7,6 +7,7 @@ import { maskSecrets } from '../../../../src/log/text/secrets';
 type PatternName = keyof typeof secretPatterns;
 
 const examples: Record<PatternName, string> = {
+  token: 'Cookie: theme=dark; sid=hunter22',
   quotedAssignment: 'run "HSM_PASSWORD=hunter22 hunter22"',
   authorizationHeader: 'Authorization: Basic hunter22',
   tracedPinValue: 'pPin = (10) "hunter22"',

@@ -453,8 +453,8 @@ describe('a failure beside JSON records', () => {
   }
 });
 
-describe('a cookie in a JSON record', () => {
-  const request = JSON.stringify({ path: '/hsm/sign', agent: 'a b', cookie: 'hunter2' });
+describe('a private member of a JSON record, which no mask knows,', () => {
+  const request = JSON.stringify({ path: '/hsm/sign', agent: 'a b', visitor: 'hunter2' });
   const many = Array<object>(600).fill(failed);
   for (const [where, texts] of Object.entries({
     'the body of a request': wrap({ ...failed, req: { body: request, message: 'hunter2' } }),
@@ -466,9 +466,9 @@ describe('a cookie in a JSON record', () => {
     'an event': wrap({ ...failed, event: request }),
     'quoted JSON with a known error': wrap({
       ...failed,
-      data: JSON.stringify({ detail, cookie: 'hunter2' }),
+      data: JSON.stringify({ detail, visitor: 'hunter2' }),
     }),
-    'an error beside the message': [request, 'Refused\nCookie: hunter2', ['hunter2']].flatMap(
+    'an error beside the message': [request, 'Refused\nVisitor: hunter2', ['hunter2']].flatMap(
       (error) => wrap({ ...failed, message: 'HSM call failed', error }),
     ),
     'a message with a stray quote': layOut([
@@ -477,32 +477,32 @@ describe('a cookie in a JSON record', () => {
     ]).map((text) => text.replace('password=', 'password="')),
     'a record without its beginning': [`ge":"failed-7","password":{"text":"hunter2"}}`],
     'a record of a program with the name of a secret': [
-      `${time} web secret-svc: ${JSON.stringify({ level: 'error', message, cookie: 'hunter2' })}`,
+      `${time} web secret-svc: ${JSON.stringify({ level: 'error', message, visitor: 'hunter2' })}`,
     ],
     'a record after two prefixes': [
-      `${time} ecs/pay/1a2b ${time} stdout F ${JSON.stringify({ message, cookie: 'hunter2' })}`,
+      `${time} ecs/pay/1a2b ${time} stdout F ${JSON.stringify({ message, visitor: 'hunter2' })}`,
     ],
     'a record that is cut off after a prefix': [
-      `${time} stdout F ${JSON.stringify({ ...failed, cookie: 'hunter2', id: 7 }).slice(0, -3)}`,
+      `${time} stdout F ${JSON.stringify({ ...failed, visitor: 'hunter2', id: 7 }).slice(0, -3)}`,
     ],
     'JSON in the fields of a search result': [
       JSON.stringify({
         hits: {
           hits: [
             message,
-            JSON.stringify({ level: 'error', msg: 'cannot open HSM session', cookie: 'hunter2' }),
+            JSON.stringify({ level: 'error', msg: 'cannot open HSM session', visitor: 'hunter2' }),
           ].map((line) => ({ fields: { message: [line] } })),
         },
       }),
     ],
     'a record whose only message is highlighted': [
-      JSON.stringify({ cookie: 'hunter2', highlight: { message } }),
+      JSON.stringify({ visitor: 'hunter2', highlight: { message } }),
     ],
     'a list beside the records': [
       `{\n "events": [\n${indent(failed)}\n ],\n "all": [${request}]\n}`,
     ],
     'an object like an answer': [
-      JSON.stringify([...many, { error_code: 1, data: 'x', cookie: 'hunter2' }]),
+      JSON.stringify([...many, { error_code: 1, data: 'x', visitor: 'hunter2' }]),
     ],
   })) {
     it(`is not shown from ${where}`, () => {
@@ -575,7 +575,7 @@ describe('a fetched event with indented JSON', () => {
       stream: { name: 'web', cluster: { logGroup: 'shop' } },
       event: {
         timestamp: timeMs,
-        message: indent({ ...failed, error: message, cookie: 'hunter2' }),
+        message: indent({ ...failed, error: message, visitor: 'hunter2' }),
       },
     } as StreamEvent;
     const [batch] = new ClientLineSplitter().split([entry, entry]);

@@ -13,7 +13,8 @@ type Logger = (timeMs: number, level: Level, message: string | undefined) => obj
 
 const startMs = Date.UTC(2026, 2, 2, 9);
 const iso = (timeMs: number): string => new Date(timeMs).toISOString();
-const cookie = 'sid=Qm7xT2pLw9';
+/** A private value whose name no mask knows. */
+const visitor = 'sid=Qm7xT2pLw9';
 
 /** Imitations of pino, zap, winston, structlog, Log4j, Serilog and hclog. */
 const loggers: readonly Logger[] = [
@@ -51,7 +52,7 @@ const errors = [
 const others = [
   ...[{}, { logger: 'shop.hsm' }, { service: 'cloudhsm-signer' }, { name: 'hsm-gateway' }],
   ...[{ func: 'C_Sign' }, { hsm: '10.0.1.10' }, { path: '/v1/hsm/keys' }, { tags: ['a', 'b'] }],
-  ...[{ http: { body: cookie } }, { args: ['--pin', 'app:hunter2'] }],
+  ...[{ http: { body: visitor } }, { args: ['--pin', 'app:hunter2'] }],
 ];
 
 const call = fc.record({
@@ -66,7 +67,7 @@ const records = fc
   .map(([log, calls]) =>
     calls.map(({ level, message, members, isMessageFirst }) => (timeMs: number): TimedRecord => {
       const own = log(timeMs, level, message);
-      const rest = { ...members[0], ...members[1], req: { headers: { cookie } } };
+      const rest = { ...members[0], ...members[1], req: { headers: { visitor } } };
       return { timeMs, record: isMessageFirst ? { ...own, ...rest } : { ...rest, ...own } };
     }),
   );
@@ -92,7 +93,7 @@ describe('a generated JSON record', () => {
         const { log, rows, shown } = read(wrap(all));
         const saved = `${name}: ${wrap(all).slice(0, 2000)}`;
         assert.deepEqual(shown, expected, saved);
-        const found = rows.filter((row) => log.searchedText(row).includes(cookie));
+        const found = rows.filter((row) => log.searchedText(row).includes(visitor));
         assert.ok(found.length >= all.length, saved);
         for (const row of rows)
           assert.match(log.recordText(row)!, /^(?!.*hunter2).*Qm7xT2/s, saved);

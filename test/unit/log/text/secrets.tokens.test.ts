@@ -1,0 +1,161 @@
+import assert from 'node:assert/strict';
+import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
+import { decodeClientLines } from '../../../../src/log/client/lines/decodeClientLine';
+import { atOnce } from '../../../../src/log/collections/slices';
+import { maskRecord } from '../../../../src/log/containers/json/recordSecrets';
+import { maskSecrets } from '../../../../src/log/text/secrets';
+
+const token = 'Qm7xT2pLw9Rv4Kd8';
+const key = '8f3a91c47be20d56a1f4c3927e6b05d8';
+
+/** A text, in which `«…»` marks what is masked. */
+const masked = [
+  `X-Api-Key: «${token}»`,
+  `API key: «${token}» was refused`,
+  `VAULT_TOKEN=«hvs.${token}» ./sign`,
+  `SLACK_TOKEN=«xoxb-${token}»`,
+  `refresh_token=«hunter2»`,
+  `token=«550e8400-e29b-41d4-a716-446655440000»`,
+  `invalid token «eyJ${token}.${token}»`,
+  `"GET /sign?access_token=«${token}»&key=7 HTTP/1.1"`,
+  `{'access_token': «'${token}'», 'slot': 1}`,
+  `{"token":«"${token}"»,"slot":1}`,
+  `os.environ["API_KEY"] = «"${token}"»`,
+  `<apiKey>«${token}»</apiKey>`,
+  `signer --api-key «${token}»`,
+  `{"name": "VAULT_TOKEN", "value": «"${token}"»}`,
+  `Cookie: «theme=dark; lang=en; x=${token}»`,
+  `Cookie: «prefs={"a":1}; x=${token}»`,
+  `Cookie: «x="${token}"»`,
+  `Set-Cookie: «a=1; Path=/; HttpOnly, x=${token}; Secure»`,
+  `map[Cookie:«[a=1; x=${token}]» Host:[a]]`,
+  `cookies=«{'theme': 'dark', 'x': '${token}'}»`,
+  `{ 'set-cookie': «[ 'a=1', 'x=${token}' ]» }`,
+  `cookies=«<RequestsCookieJar[<Cookie a=1 for a/>, <Cookie x=${token} for a/>]>»`,
+  `CKA_VALUE_LEN=16 CKA_VALUE=«${key}»`,
+  `CKA_VALUE = «0x${key}»`,
+  `CKA_VALUE: «ab cd 91 c4 7b e2 0d 56»`,
+  `CKA_VALUE=«[143, 58, 145, 196]»`,
+  `CKA_VALUE: «<Buffer 8f 3a 91 c4>»`,
+  String.raw`(CKA_VALUE, «b'\x8f:\x91\xc4'»)`,
+  String.raw`CKA_VALUE=«bytearray(b'\x8f:\x91\xc4')»`,
+  `CKA_PRIVATE_EXPONENT=«${key}»`,
+];
+
+const causesAfterValues = [
+  `apiKey=«${token}»,rv=CKR_DEVICE_ERROR`,
+  `sign (apiKey=«${token}»): CKR_DEVICE_ERROR`,
+  `apiKey: «${token}»: the HSM is not connected`,
+  `apiKey=«${token}»:CKR_DEVICE_ERROR`,
+  `"apiKey=«${token}» gave no answer"`,
+  `{CKA_VALUE=«${key}»,CKA_VALUE_LEN=17}`,
+  `Cookie: «a=1; x=${token}»; rv=CKR_TOKEN_NOT_PRESENT`,
+  `cookie=«x=${token}»,CKR_TOKEN_NOT_PRESENT`,
+];
+
+const unchanged = [
+  ...['sign id_token: PyKCS11.PyKCS11Error: x', 'id_token: error:0A000126:SSL routines::eof'],
+  ...['sign id_token: {"error_code":1,"data":"Key not found"}', 'apiKey: Schlüssel fehlt'],
+  ...[
+    'C_OpenSession: CKR_TOKEN_NOT_PRESENT',
+    'CKR_TOKEN_NOT_PRESENT: slot 1',
+    'token: not present',
+  ],
+  ...['CKA_VALUE_LEN=17 is invalid', 'CKA_TOKEN=true', 'apiKeyId=a1b2c3d4e5', 'maxTokens=4096'],
+  ...['pkcs11:token=hsm1;object=a', 'token=production-cluster-01', 'token 0x00000000001c0a12'],
+  ...[`nextToken=f/${key}`, `ClientToken: ${token}`],
+  ...['CKA_VALUE: CKR_ATTRIBUTE_SENSITIVE', 'CKA_VALUE=NULL_PTR', 'CKA_VALUE: <sensitive>'],
+  ...['CKA_VALUE: 32 bytes expected', 'read [CKA_VALUE, CKA_LABEL]', '("CKA_VALUE", "CKA_LABEL")'],
+  ...['VAULT_TOKEN: Not set', 'apiKey=undefined', 'invalid access_token: 401 Unauthorized'],
+  ...['sign id_token: pkcs11: 0x30: device error', 'sign id_token: RS256 is not supported'],
+  ...['apiKey: com.amazonaws.cloudhsm.jce.AuthenticationException: x', 'apiKey: KEY_NOT_FOUND'],
+  ...['apiKey: [Errno 2] No such file', 'apiKey: /etc/app/key: no such file'],
+  ...['{"apiKey":"is required"}', '{"error":"no access_token","code":"E42"}'],
+  ...['    id_token = session.sign(key, data)', 'cannot sign id_token:\nRET_MXN_AUTH_FAILED'],
+];
+
+function assertMasks(marked: string): void {
+  assert.equal(maskSecrets(marked.replace(/[«»]/g, '')), marked.replace(/«.*?»/g, '****'));
+}
+
+describe('a token, an API key, a cookie or the value of a key', () => {
+  for (const text of masked)
+    it(`is masked in ${text}, also inside a JSON string`, () => {
+      assertMasks(text);
+      assertMasks(`${text} gave CKR_DEVICE_ERROR`);
+      const quoted = JSON.stringify({ log: `${text.replace(/[«»]/g, '')} gave CKR_DEVICE_ERROR` });
+      assert.doesNotMatch(maskSecrets(quoted), /Qm7x|8f3a|c4|143|hunter|550e/);
+      assert.match(maskSecrets(quoted), /gave CKR_DEVICE_ERROR/);
+    });
+
+  for (const text of causesAfterValues) it(`leaves the cause in ${text}`, () => assertMasks(text));
+
+  for (const text of unchanged)
+    it(`is not seen in ${JSON.stringify(text)}`, () => assert.equal(maskSecrets(text), text));
+
+  it('is masked in the dump of a PKCS #11 trace', () => {
+    assertMasks(
+      '    CKA_VALUE    00007ffd5b0e3a10 / 4\n    «00000000  8F 3A 91 C4  .:..»\n    CKA_TOKEN    True',
+    );
+  });
+
+  it('is masked in the members of a record, at any depth', () => {
+    for (const members of [
+      { apiKey: token },
+      { token },
+      { req: { headers: { cookie: `theme=dark; x=${token}` }, cookies: { x: token } } },
+      { res: { headers: { 'set-cookie': ['a=1', `x=${token}; Path=/`] } } },
+      { headers: [['X-Api-Key', token]] },
+      { env: [{ value: token, name: 'SLACK_TOKEN' }] },
+      { template: { CKA_VALUE: { type: 'Buffer', data: [token] } } },
+    ]) {
+      const shown = maskRecord(JSON.stringify({ ...members, rv: 'CKR_DEVICE_ERROR' }), []);
+      assert.doesNotMatch(shown, /Qm7x/);
+      assert.match(shown, /CKR_DEVICE_ERROR/);
+    }
+  });
+
+  it('is not seen in members that hold a label or a cause', () => {
+    const template = { CKA_TOKEN: true, CKA_VALUE_LEN: 32, CKA_VALUE: 'CKR_ATTRIBUTE_SENSITIVE' };
+    const json = JSON.stringify({ token: 'hsm1', nextToken: token, apiKey: null, template });
+    assert.equal(maskRecord(json, []), json);
+  });
+
+  it('does not keep the code or the error of a record out of its row', () => {
+    const rows = (msg: string, more: object) =>
+      decodeClientLines(JSON.stringify({ level: 'error', msg, ...more })).map((one) => one.message);
+    for (const more of [{ rv: 'CKR_DEVICE_ERROR' }, { error: 'the HSM did not answer' }])
+      assert.deepEqual(
+        rows(`No signature for apiKey=${token}`, more),
+        rows('No signature for apiKey=****', more),
+      );
+  });
+
+  it('is masked among many lines that need no decoding @slow', () => {
+    const texts = [
+      `X-Api-Key: ${token}`,
+      `Cookie: x=${token}`,
+      `CKA_VALUE=${token}`,
+      `- --api-key\n- ${token}`,
+    ];
+    const lines = texts.flatMap((text) => `${'is up\n'.repeat(20)}${text}`.split('\n'));
+    for (const wrap of [(line: string) => line, (log: string) => JSON.stringify({ log })]) {
+      const log = atOnce(indexClientLog(`${lines.map(wrap).join('\n')}\n`.repeat(60)));
+      for (const row of log.kinds.keys())
+        assert.doesNotMatch(log.text(row) + log.line(row).message, /Qm7x/);
+    }
+  });
+
+  it('is masked in the headers of requests, which are still indexed without decoding @slow', () => {
+    const lines = Array.from({ length: 200 }, (_, at) => {
+      const headers = { cookie: `csrftoken=${'z'.repeat(at)}; x=${token}` };
+      const req = { url: `/a?api_key=${token}`, headers };
+      return `${JSON.stringify({ level: 30, req, msg: 'request completed' })}\n`;
+    });
+    const log = atOnce(indexClientLog(lines.join('')));
+    const row = log.kinds.length - 1;
+    assert.equal(log.pattern(row)?.bytes.length, 0);
+    assert.match(log.searchedText(row), /"cookie":\W*\*{4}/);
+    assert.doesNotMatch(log.searchedText(row), /Qm7x/);
+  });
+});
