@@ -96,7 +96,12 @@ function registerRawLogFeatures(workbench: Workbench): vscode.Disposable {
     languages.registerCodeLensProvider(auditLanguage, failureLens),
     markRawFailures(audit, logError),
     new FailureStatus(audit, logError),
-    new StreamStatus(fetched, streams.onDidChange, streams.owners.onDidClose),
+    new StreamStatus(
+      fetched,
+      (uri) => decoded.logsOf(uri),
+      streams.onDidChange,
+      streams.owners.onDidClose,
+    ),
     languages.registerDocumentRangeSemanticTokensProvider(auditLanguage, colours, colourLegend),
   );
 }

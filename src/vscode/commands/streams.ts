@@ -8,6 +8,7 @@ import {
   preserveScroll,
   waitForLineCount,
 } from '../streams/editorPositions';
+import { parseExplorerUri } from '../addresses/explorerAddress';
 import { parseStreamUri } from '../addresses/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { parseTrailUri } from '../addresses/trailAddress';
@@ -16,6 +17,7 @@ import type { AuditDocuments } from '../editor/reading/auditDocuments';
 import { menuRows, type StreamNode } from '../tree/nodes';
 import { formatErrorForLog } from '../../sources/errorText';
 import { asHumanError, HumanError } from '../../sources/humanError';
+import { clusterFromLogGroup } from '../../sources/model/logGroup';
 import type { MsRange } from '../../log/time/units';
 import type { CommandFactory, CommandContext } from './context';
 import { withCancellableProgress } from '../ui/progress';
@@ -133,8 +135,11 @@ async function openAgain(uri: vscode.Uri): Promise<void> {
 
 /** Appends new events to each stream in the document. */
 export const openNewerEvents: CommandFactory = (context) => async (target?: vscode.Uri) => {
-  const { streams } = context;
-  const targets = findStreamUris(streams, target);
+  const { streams, nowMs } = context;
+  const tabUri = target ?? vscode.window.activeTextEditor?.document.uri;
+  if (tabUri !== undefined && (await updateClusterText(context, tabUri))) return;
+  const targets = findStreamUris(streams, tabUri);
+  const hasEnded = targets.some((uri) => (parseStreamUri(uri)?.range?.to ?? Infinity) <= nowMs());
   const isReplaced = targets.some((uri) => streams.get(uri)?.isOutdated);
   const counts = await withCancellableProgress(
     vscode.l10n.t('Fetching newer events of {0}', targetName(targets)),
@@ -145,12 +150,29 @@ export const openNewerEvents: CommandFactory = (context) => async (target?: vsco
   );
   const outcome = isReplaced
     ? vscode.l10n.t('The connection has changed, so its newest events replaced the earlier ones.')
-    : newerEventsMessage(counts.reduce((sum, added) => sum + added, 0));
+    : (hasEnded ? endedRangeMessage : newerEventsMessage)(
+        counts.reduce((sum, added) => sum + added, 0),
+      );
   const [missing] = targets.flatMap((uri) => streams.get(uri)?.missing ?? []);
   // `missing` quotes an error, in which the status bar would render `$(…)` as icons.
   const message = missing === undefined ? `$(check) ${outcome}` : plainLabel(missing, 400);
   vscode.window.setStatusBarMessage(message, 8000);
 };
+
+/**
+ * Updates the decoded text of an explorer's cluster, which has no stream documents behind it.
+ * @returns false for any other tab
+ */
+async function updateClusterText({ decoded }: CommandContext, uri: vscode.Uri): Promise<boolean> {
+  const [address] = sourceUrisOf(uri).map(parseExplorerUri);
+  if (address?.kind !== 'cluster') return false;
+  await withCancellableProgress(
+    vscode.l10n.t('Fetching newer events of {0}', clusterFromLogGroup(address.logGroup).name),
+    (signal) => decoded.fetchAgain(uri, signal),
+  );
+  vscode.window.setStatusBarMessage(`$(check) ${vscode.l10n.t('The text is up to date.')}`, 8000);
+  return true;
+}
 
 /** Fetches a stream's newer events, keeping cursors in place. Returns their number. */
 async function fetchNewer(
@@ -179,6 +201,14 @@ function newerEventsMessage(count: number): string {
   return count === 1
     ? vscode.l10n.t('1 newer event came in.')
     : vscode.l10n.t('{0} newer events came in.', count);
+}
+
+/** A time range that has ended can only gain events that were delivered late. */
+function endedRangeMessage(count: number): string {
+  const { t } = vscode.l10n;
+  const rest = t('For later ones, run Open Stream as Raw Text.');
+  if (count === 0) return `${t('This time range has no more events.')} ${rest}`;
+  return `${count === 1 ? t('1 event of this time range came in.') : t('{0} events of this time range came in.', count)} ${rest}`;
 }
 
 /**

@@ -52,6 +52,11 @@ export interface HeldLogs {
   readonly isOutdated: boolean;
   /** @throws HumanError if nothing could be read */
   logs(): Promise<readonly SourceLog[]>;
+  /**
+   * Fetches what is new or missing in a cluster.
+   * @throws HumanError if that fails
+   */
+  fetchAgain(cancelled: AbortSignal): Promise<void>;
   /** Looks up the `incident:` terms of the search, if it has any. Call it after `logs`. */
   findIncidents(): Promise<Search> | undefined;
   dispose(): void;
@@ -166,6 +171,12 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   async releaseOutdated(uri: vscode.Uri): Promise<void> {
     const held = await this.listHeld(uri);
     if (held.some(({ isOutdated }) => isOutdated)) this.release(uri.toString());
+  }
+
+  /** Brings the view of a cluster up to date. */
+  async fetchAgain(uri: vscode.Uri, cancelled: AbortSignal): Promise<void> {
+    for (const held of await this.listHeld(uri)) await held.fetchAgain(cancelled);
+    await this.syncView(uri);
   }
 
   get(uri: vscode.Uri): DecodedView | undefined {

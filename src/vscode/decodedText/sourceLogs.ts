@@ -24,6 +24,8 @@ export interface SourceLog extends NamedLog {
    * @throws HumanError if that time was not fully read
    */
   readonly contiguousPart?: () => SourceLog;
+  /** Whether `missing` tells of a fetch that failed or was cancelled, and can be tried again. */
+  readonly hasFetchFailed?: boolean;
   /** For a log that could not be read again: the same without that notice. */
   readonly lastRead?: SourceLog;
 }

@@ -76,7 +76,7 @@ export interface ExplorerSourceHost {
   readonly retries: ConnectionRetries;
   readonly loadQueue: LoadQueue;
   readonly documents: Pick<SourceLogs, 'open'>;
-  readonly streams: Pick<StreamDocuments, 'get'>;
+  readonly streams: Pick<StreamDocuments, 'get' | 'tabFetches'>;
   readonly globalState: vscode.Memento;
   readonly listings: AddedListings;
   readonly logError: (error: unknown) => void;

@@ -7,16 +7,16 @@ import { resolveIncidentTerms } from '../../answers/explorerModel/incidentSearch
 import type { TailViewer } from '../../answers/loaders/logLoader';
 import { hostSlicing, inSlices } from '../../log/collections/slices';
 import { parseSearch } from '../../log/search/parseSearch';
-import { type Search, searchedStreams, usesField } from '../../log/search/search';
+import { type Search, usesField } from '../../log/search/search';
 import { clockOfNow } from '../../log/search/searchTimes';
 import { printable } from '../../log/text/printable';
 import { msToUsecs } from '../../log/time/units';
 import { HumanError } from '../../sources/humanError';
-import { clusterFromLogGroup } from '../../sources/model/logGroup';
-import { cancelledFetchError, type TabFetches } from '../files/tabFetches';
+import type { TabFetches } from '../files/tabFetches';
 import type { HeldLogs, HoldRequest } from '../decodedText/decodedDocuments';
 import type { SourceLog } from '../decodedText/sourceLogs';
 import type { ExplorerDocument } from './explorerSource';
+import { cancelReadOn, offerCancel } from './slowReads';
 import type { TabHost } from './tabHost';
 
 /** Keeps the logs of an explorer's address open for a text view, which needs no explorer tab. */
@@ -68,7 +68,23 @@ export class HeldExplorerLogs implements HeldLogs {
       notes.push(vscode.l10n.t('Client logs are left out. The explorer shows them.'));
     if (notes.length === 0) return logs;
     if (logs.length === 0) throw new HumanError(notes.join(' '));
-    return logs.map((log) => ({ ...log, missing: [log.missing, ...notes].join(' ').trim() }));
+    const hasFetchFailed = error !== undefined && loading.loader.canFetch && !loading.isSuspended;
+    return logs.map((log) => ({
+      ...log,
+      hasFetchFailed,
+      missing: [log.missing, ...notes].join(' ').trim(),
+    }));
+  }
+
+  async fetchAgain(cancelled: AbortSignal): Promise<void> {
+    const { loading, requestRetries } = this.document.source;
+    cancelReadOn(cancelled, this.document, this.search, this.closed.signal);
+    requestRetries?.();
+    loading.loader.request({ kind: 'reload' }, this.search);
+    await loading.loadFor(this.search, this.closed.signal);
+    cancelled.throwIfAborted();
+    this.closed.signal.throwIfAborted();
+    if (loading.error !== undefined) throw loading.error;
   }
 
   findIncidents(): Promise<Search> | undefined {
@@ -91,18 +107,15 @@ export class HeldExplorerLogs implements HeldLogs {
     this.subscriptions.dispose();
   }
 
-  private readFirst(tabFetches: TabFetches | undefined): Promise<void> {
-    const { address, source } = this.document;
-    const reading = source.loading.loadFor(this.search, this.closed.signal);
-    if (tabFetches === undefined || address.kind !== 'cluster') return reading;
-    const name =
-      searchedStreams(this.search).join(', ') || clusterFromLogGroup(address.logGroup).name;
-    return tabFetches.run(name, (cancelled) => {
-      const cancel = (): void => source.loading.cancel(cancelledFetchError(name));
-      cancelled.addEventListener('abort', cancel, { signal: this.closed.signal });
-      // A read that waits for another tab's does not end when its own tab closes.
-      return Promise.race([reading, once(this.closed.signal, 'abort').then(() => undefined)]);
-    });
+  private async readFirst(tabFetches: TabFetches | undefined): Promise<void> {
+    const { document, search, closed } = this;
+    const reading = document.source.loading.loadFor(search, closed.signal);
+    if (tabFetches === undefined) return reading;
+    const done = new AbortController();
+    offerCancel(document, search, tabFetches, done.signal);
+    // A read that waits for another tab's does not end when its own tab closes.
+    await Promise.race([reading, once(closed.signal, 'abort')]);
+    done.abort();
   }
 
   /** Applies the rules as an explorer of these logs does, so that the incidents have the same ids. */

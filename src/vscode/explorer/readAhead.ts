@@ -37,6 +37,6 @@ export async function readAhead(tab: ExplorerTab, { loading }: ExplorerSource): 
   return false;
 }
 
-function hasEvents({ logs }: LoadedLogs): boolean {
+export function hasEvents({ logs }: LoadedLogs): boolean {
   return logs.some(({ log }) => log.length > 0);
 }

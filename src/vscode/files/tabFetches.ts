@@ -12,8 +12,8 @@ interface Waiting {
 }
 
 /**
- * Offers to cancel the fetches for which restored tabs are waiting. Without a network they take minutes, and the tabs
- * are blank meanwhile. No timer ends them, because the user may be typing a code for MFA.
+ * Offers to cancel the fetches for which tabs are waiting, as after a reload. Without a network they take minutes, and
+ * the tabs are blank meanwhile. No timer ends them, because the user may be typing a code for MFA.
  */
 export class TabFetches {
   private readonly byName = new Map<string, Waiting>();

@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
-import { streamScheme } from '../addresses/schemes';
+import { sourceUrisOf } from '../addresses/decodedAddress';
+import { decodedScheme, streamScheme } from '../addresses/schemes';
 import { commandLink } from '../platform/commandIds';
 import { plainLabel } from '../ui/plainLabel';
 import { tellScreenReader } from '../ui/screenReader';
@@ -9,7 +10,15 @@ import { checkLogsLink, type FetchedLookup } from './rawLogLenses';
 /** VS Code drops the lenses of a longer document. */
 const maxLensLines = 300_000;
 
-/** Repeats in the status bar what must stay in sight when the lenses of the active raw stream are not. */
+/** What the status bar needs to know about the logs of a decoded text. */
+type DecodedLookup = (
+  uri: vscode.Uri,
+) => readonly { readonly missing?: string | undefined; readonly hasFetchFailed?: boolean }[];
+
+/**
+ * Repeats in the status bar what must stay in sight when the lenses of the active raw stream are not. A decoded text
+ * has no lenses, and gets only the link that repeats a failed fetch.
+ */
 export class StreamStatus implements vscode.Disposable {
   private readonly incomplete = createItem(
     'incomplete',
@@ -29,6 +38,7 @@ export class StreamStatus implements vscode.Disposable {
    */
   constructor(
     private readonly fetched: FetchedLookup,
+    private readonly decodedLogs: DecodedLookup,
     onDidChange: vscode.Event<unknown>,
     onDidClose: vscode.Event<vscode.Uri>,
   ) {
@@ -38,7 +48,7 @@ export class StreamStatus implements vscode.Disposable {
       onDidClose((uri) => this.announced.delete(uri.toString())),
       vscode.window.onDidChangeActiveTextEditor(() => this.update()),
       vscode.workspace.onDidChangeTextDocument(({ document }) => {
-        if (document.uri.scheme === streamScheme) this.update();
+        if ([streamScheme, decodedScheme].includes(document.uri.scheme)) this.update();
       }),
     );
     this.update();
@@ -50,20 +60,15 @@ export class StreamStatus implements vscode.Disposable {
 
   private update(): void {
     const document = vscode.window.activeTextEditor?.document;
+    this.showFailure(document?.uri);
     const stream = document && this.fetched(document.uri);
     if (document === undefined || stream === undefined) {
-      for (const item of this.items) item.hide();
+      for (const item of this.items) if (item !== this.incomplete) item.hide();
       return;
     }
     const { t } = vscode.l10n;
     const { uri, lineCount } = document;
-    const { missing, notice, hasOlder, isRange } = stream;
-    const warning = notice ?? missing;
-    const title = notice === undefined ? t('Incomplete fetch') : t('Not up to date');
-    showLink(this.incomplete, warning !== undefined, {
-      ...commandLink(`$(warning) ${title}`, 'cloudhsm.openNewerEvents', uri),
-      tooltip: `${plainLabel(warning ?? '', 400)} ${t('Click to fetch what is missing.')}`,
-    });
+    const { hasOlder, isRange } = stream;
     showLink(this.older, hasOlder && !isRange, {
       ...commandLink(`$(arrow-up) ${t('Open older events')}`, 'cloudhsm.openOlderEvents', uri),
       tooltip: t('This tab has only the newest events of its stream.'),
@@ -71,6 +76,20 @@ export class StreamStatus implements vscode.Disposable {
     showLink(this.findings, lineCount > maxLensLines, clusterFindingsLink(uri));
     if (stream.eventCount === 0 && stream.expiry !== undefined) this.showExpiry(uri, stream.expiry);
     else this.expired.hide();
+  }
+
+  private showFailure(uri: vscode.Uri | undefined): void {
+    const { t } = vscode.l10n;
+    const streams = uri ? sourceUrisOf(uri).flatMap((source) => this.fetched(source) ?? []) : [];
+    const failed = uri ? this.decodedLogs(uri).filter((log) => log.hasFetchFailed === true) : [];
+    const [notice] = streams.flatMap((stream) => stream.notice ?? []);
+    const [missing] = [...streams, ...failed].flatMap((log) => log.missing ?? []);
+    const warning = notice ?? missing;
+    const title = notice === undefined ? t('Incomplete fetch') : t('Not up to date');
+    showLink(this.incomplete, warning !== undefined, {
+      ...commandLink(`$(warning) ${title}`, 'cloudhsm.openNewerEvents', uri),
+      tooltip: `${plainLabel(warning ?? '', 400)} ${t('Click to fetch what is missing.')}`,
+    });
   }
 
   /** Says why a tab is empty. It leads to the check, because expiry does not say why nothing was logged since. */

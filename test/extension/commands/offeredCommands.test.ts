@@ -1,6 +1,7 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
+import { clusterUri, logsUri } from '../../../src/vscode/addresses/explorerAddress';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { activateExtension, decodedUri } from '../openDocuments';
 
@@ -48,11 +49,12 @@ describe('the title bar of a fetched log', () => {
       assert.ok(!(await offersOlder(uri)), uri.toString());
   });
 
-  it('offers newer events for a stream and a time range, but not for a file', async () => {
+  it('offers newer events for a stream, a time range and a cluster, but not for files', async () => {
     const offersNewer = (uri: vscode.Uri) => isOffered('cloudhsm.openNewerEvents', uri);
-    for (const uri of [stream, part, decodedUri(part), mergedUri(file, part)])
+    const cluster = decodedUri(clusterUri('prod', '/aws/cloudhsm/cluster-a'));
+    for (const uri of [stream, part, decodedUri(part), mergedUri(file, part), cluster])
       assert.ok(await offersNewer(uri), uri.toString());
-    for (const uri of [file, decodedUri(file)])
+    for (const uri of [file, decodedUri(file), decodedUri(logsUri([file]))])
       assert.ok(!(await offersNewer(uri)), uri.toString());
   });
 });

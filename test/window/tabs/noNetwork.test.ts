@@ -9,7 +9,7 @@ import { labCluster, TabLab } from './tabLab';
 const stream = labHsm(1);
 const emptyStream = labHsm(3);
 
-describe('a text tab that is restored while AWS does not answer', () => {
+describe('a tab that is restored while AWS does not answer', () => {
   const lab = new TabLab();
   const { window, explorer } = lab;
   const toasts = (text: string | RegExp): Locator =>
@@ -59,6 +59,12 @@ describe('a text tab that is restored while AWS does not answer', () => {
     );
   }
 
+  function waitForNoLine(unwanted: RegExp): Promise<void> {
+    return until(`no line matches ${String(unwanted)}`, async () =>
+      (await window().lineTexts()).every((line) => !unwanted.test(line.replace(/\s/g, ' '))),
+    );
+  }
+
   it('shows a stream’s cached events on Cancel, and fetches the rest later', async () => {
     await openRaw(stream);
     const answer = await reloadOffline();
@@ -84,26 +90,83 @@ describe('a text tab that is restored while AWS does not answer', () => {
     await incomplete().waitFor();
   });
 
-  it('has one notification for the raw and the decoded text of a stream', async () => {
+  it('has one notification for the raw and the decoded text of a stream, and fetches the rest from the decoded one', async () => {
     await openRaw(stream);
     await showAsText();
     await window().runCommand('View: Move Editor into Next Group');
     await window().page.locator('.editor-group-container').nth(1).waitFor();
-    await reloadOffline();
+    const answer = await reloadOffline();
     await cancel();
     await waitForLine(/was not fully read/);
     await waitForLine(/^\d{4}-.* app/);
     await takePicture(window(), 'offline-both');
+    answer();
+    await incomplete().click();
+    await waitForNoLine(/was not fully read/);
+    await incomplete().waitFor({ state: 'hidden' });
   });
 
-  it('shows the cached events of an explorer’s text on Cancel, and says what was not read', async () => {
+  it('shows the cached events of an explorer’s text on Cancel, says what was not read, and fetches that later', async () => {
     await openDecoded();
     await showAsText();
-    await reloadOffline();
+    lab.deliver(1, 2);
+    const answer = await reloadOffline();
     await cancel();
     await waitForLine(/^\d{4}-.* app/);
     await waitForLine(/Not read: since \d.*was cancelled/);
+    await incomplete().waitFor();
     await takePicture(window(), 'offline-decoded');
+
+    await window().runCommand('CloudHSM: Fetch Newer Events');
+    await toasts('Fetching newer events').getByRole('button', { name: 'Cancel' }).click();
+    await waitForLine(/Not read: since \d.*was cancelled/);
+
+    answer();
+    await incomplete().click();
+    await window().page.locator('.statusbar-item', { hasText: 'The text is up to date' }).waitFor();
+    await waitForNoLine(/Not read/);
+    await incomplete().waitFor({ state: 'hidden' });
+    const lines = await window().lineTexts();
+    assert.equal(lines.filter((line) => /^\d{4}-/.test(line)).length, 8);
+    await takePicture(window(), 'offline-decoded-again');
+  });
+
+  it('shows an explorer’s cached events on Cancel, and fetches the rest with Try Again', async () => {
+    await openDecoded();
+    lab.deliver(1, 2);
+    const answer = await reloadOffline();
+    await takePicture(window(), 'offline-explorer-waiting');
+    await cancel();
+    await explorer.waitForCoverage(/^6 events.*was cancelled/s);
+    await explorer.row('app').waitFor();
+    await takePicture(window(), 'offline-explorer');
+    answer();
+    await explorer.page.getByRole('button', { name: 'Try Again' }).click();
+    await explorer.waitForCoverage(/^8 events/);
+  });
+
+  it('shows the cached events of a cluster that was live on Cancel', async () => {
+    await lab.showStreams();
+    await explorer.open(labCluster);
+    await explorer.waitForReplay();
+    await explorer.page.getByRole('button', { name: 'Live', exact: true }).click();
+    await lab.waitForBilledSessions(1);
+    await reloadOffline(labCluster);
+    await cancel();
+    await explorer.waitForCoverage(/^16 events/);
+    await takePicture(window(), 'offline-explorer-live');
+  });
+
+  it('takes an explorer’s notification away while the tab is hidden, and once AWS answers', async () => {
+    await openDecoded();
+    const answer = await reloadOffline();
+    await lab.hide();
+    await toasts('Still fetching').waitFor({ state: 'detached' });
+    await lab.clickTab(stream);
+    await toasts('Still fetching').waitFor();
+    answer();
+    await explorer.waitForCoverage(/^6 events/);
+    await toasts('Still fetching').waitFor({ state: 'detached' });
   });
 
   it('goes on waiting until AWS answers', async () => {
@@ -127,12 +190,14 @@ describe('a text tab that is restored while AWS does not answer', () => {
   it('takes the notification of an explorer’s text away when it closes', async () => {
     await openDecoded();
     await showAsText();
+    await explorer.open(labCluster);
+    await lab.clickTab('.hsmdecoded');
     await reloadOffline();
     // The explorer below it then fetches the same cluster, and goes first.
     await window().runCommand('View: Move Editor into Next Group');
     await explorer.search.waitFor();
     await window().page.locator('.tab', { hasText: '.hsmdecoded' }).click({ button: 'middle' });
-    await toasts('Still fetching').waitFor({ state: 'detached' });
+    await toasts(`Still fetching ${stream}`).waitFor({ state: 'detached' });
   });
 
   describe('and has no cached events', () => {
