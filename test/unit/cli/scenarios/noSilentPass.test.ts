@@ -174,9 +174,10 @@ describe('the result of a command on files', () => {
         write(`both/${name}`, joinEvents(all.slice(100)));
         const both = path.join(scratch.path, 'both');
         const { stdout } = await runOnDisk(['audit', both, keyListFile, userListFile, trailFile]);
-        // Only the sample's folder names its cluster, which the proposed review gives.
+        // Only the sample's folder names its cluster, which the first line and the proposed review give.
         const sample = await runOnDisk(['audit', '--sample']);
-        assert.equal(stdout, sample.stdout.replace('["cluster-sampledemo2",', '['));
+        const untitled = sample.stdout.replace(' · cluster-sampledemo2', '');
+        assert.equal(stdout, untitled.replace('["cluster-sampledemo2",', '['));
       });
     }
   });
