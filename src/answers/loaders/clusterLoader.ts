@@ -1,6 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { NamedListing } from '../../log/listings/listing';
-import { type Search, searchedStreams } from '../../log/search/search';
+import { type Search, searchedStreams, searchesForUser } from '../../log/search/search';
 import { formatFetchProgress } from '../../sources/fetch/fetchMessages';
 import type { CachingFetcher } from '../../sources/fetch/cachingFetcher';
 import { HumanError } from '../../sources/humanError';
@@ -19,6 +19,7 @@ import {
   readRestNotes,
   tailNotes,
   type TailStatus,
+  unreadLoginNotes,
   unreadNotes,
 } from './clusterNotes';
 import { type ClusterAccess, ClusterStreams, type FetchContext } from './clusterStreams';
@@ -313,7 +314,12 @@ export class ClusterLoader implements LogLoader {
     if (cachedUntilMs !== undefined) return [cachedUntilNote(cachedUntilMs)];
     const time = toMsRange(search.time);
     const unread = this.unread(time, search);
-    if (unread.length === 0) return otherStreamNotes(this.unread(time));
+    if (unread.length === 0) {
+      const earlier = searchesForUser(search)
+        ? this.unread({ from: 0, to: time.from }, search)
+        : [];
+      return [...unreadLoginNotes(earlier), ...otherStreamNotes(this.unread(time))];
+    }
     const searched = this.searches.stateOf(search);
     // Without a filter pattern a search downloads more than reading does, and leaves the time unread.
     const isReadingBetter =

@@ -107,7 +107,9 @@ export function unreadNotes(
         'Searched by event text only, not fully read: {0}.',
         formatRanges(unread),
       );
-      return [lacksCommands ? warningNote(`${text} ${onlyNamed}`, more) : plainNote(text, more)];
+      if (!lacksCommands) return [plainNote(text, more)];
+      // The logins may be older than the searched time.
+      return [warningNote(`${text} ${onlyNamed}`, readRestAction('readRest')), plainNote('', more)];
     }
   }
 }
@@ -116,6 +118,16 @@ export function unreadNotes(
 export function readRestNotes(unread: readonly MsRange[]): readonly PageNote[] {
   const rest = readRestAction('readRestOfSearch');
   return [warningNote(unreadSentence(unread), rest), plainNote('', readMore())];
+}
+
+/** For a search by user whose own time is read. @param unread the unread ranges before that time */
+export function unreadLoginNotes(unread: readonly MsRange[]): readonly PageNote[] {
+  if (unread.length === 0) return [];
+  const text = l10n.t(
+    'Not read: {0}. If the user logged in then, the commands on that connection are not found.',
+    formatRanges(unread),
+  );
+  return [warningNote(text, readRestAction('readRest'))];
 }
 
 /** Notes the unread times of streams that the search does not show. Those only add senders and findings. */

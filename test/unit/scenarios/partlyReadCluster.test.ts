@@ -129,6 +129,23 @@ describe('a cluster of which the explorer has read only the last hours @slow', (
     });
   }
 
+  for (const search of ['by:cleanup_job', 'by:cleanup_job since:2026-03-07 until:2026-03-10']) {
+    it(`offers to read the rest, with the logins, for ${search}`, async () => {
+      await find(search);
+      const [{ action, isWarning } = assert.fail()] = tab.logs.notes(toSearch(search));
+      assert.deepEqual([isWarning, action?.label], [true, 'Read the rest']);
+      assert.equal((await find(search, action)).overview.coverage.shown, 6);
+      assert.deepEqual(notesOf(search), []);
+    });
+  }
+
+  it('warns of unread logins before a time that is read, only in a search for a user', async () => {
+    const since = `since:${new Date(usecsToMs(tab.loaded.unread?.at(-1)?.to ?? NaN)).toISOString()}`;
+    await find(`by:app ${since}`);
+    assert.match(notesOf(`by:app ${since}`).join(), /^!Not read: .* If the user logged in then/);
+    assert.deepEqual(notesOf(`is:failed ${since}`), []);
+  });
+
   for (const search of ['key:262200', 'key:262200 -by:app', 'is:failed -user:app']) {
     it(`does not warn so of ${search}`, async () => {
       await find(search);
