@@ -1,3 +1,4 @@
+import { hasHsmId } from '../../log/syntax/hsmId';
 import { type Batch, EventBatch } from './eventBatch';
 import { type FileNames, findFileNames, HsmGuesses } from './hsmGuesses';
 
@@ -44,7 +45,9 @@ function dependsOnGuess(
   { part, isNamed, length }: EventBatch,
   { known, inPath = known }: FileNames,
 ): boolean {
-  return (part.guesses?.size ?? 0) > 0 || (inPath !== known && (!isNamed || length === 0));
+  // Only an id can outrank a word in a prefix.
+  const isDoubted = [...(part.guesses ?? [])].some((guess) => hasHsmId(`${guess} ${inPath}`));
+  return isDoubted || (inPath !== known && (!isNamed || length === 0));
 }
 
 async function testGuesses(

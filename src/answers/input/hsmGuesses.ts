@@ -6,7 +6,7 @@ import {
   sampleEvents,
 } from '../../cluster/record/replay/hsmSamples';
 import { enterStreams } from '../../log/containers/unwrappedPart';
-import { hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
+import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../log/syntax/hsmId';
 import { addTo, getOrAdd } from '../../log/collections/maps';
 import type { LogPart } from '../../log/table/logPart';
 import { hsmInPath, namesInPath, streamOfFileName } from '../../sources/files/pathNames';
@@ -23,6 +23,8 @@ export interface FileNames {
 interface SampledFile {
   readonly events: SampledEvent[];
   readonly guesses: Set<string | undefined>;
+  /** Whether any event has no guessed stream. */
+  hasOthers?: boolean;
 }
 
 /** Tests guessed ids against the events. One that would join different HSMs names none of them. */
@@ -32,7 +34,10 @@ export class HsmGuesses {
 
   add(file: FileNames, { log, guesses }: Pick<LogPart, 'log' | 'guesses'>): void {
     const own = getOrAdd(this.files, file, (): SampledFile => ({ events: [], guesses: new Set() }));
-    for (const event of sampleEvents(log.table)) own.events.push(event);
+    for (const event of sampleEvents(log.table)) {
+      own.events.push(event);
+      own.hasOthers ||= guesses?.has(event.stream) !== true;
+    }
     for (const guess of guesses ?? []) own.guesses.add(guess);
   }
 
@@ -51,7 +56,7 @@ export class HsmGuesses {
   }
 
   /** Removes the refuted ids from a part. Do not use the given part afterwards. */
-  correct(file: FileNames, part: LogPart): LogPart {
+  correct<Part extends Pick<LogPart, 'log' | 'guesses'>>(file: FileNames, part: Part): Part {
     const { log, guesses = [] } = part;
     if ([...guesses].every((id) => this.keptStream(file, id) === id)) return part;
     return {
@@ -61,12 +66,13 @@ export class HsmGuesses {
   }
 
   /**
-   * A record's stream, unless it is a refuted guess. If all records of a file have the same guessed id, and the file
-   * is named after another HSM, the name wins, because the id may be a fixed tag that was added to every record.
+   * A record's stream, unless it is a refuted guess. If all records of a file have the same guess, and the file
+   * is named after another HSM, the name wins, because the guess may be a fixed tag that was added to every record.
    */
   private keptStream(file: FileNames, stream: string | undefined): string | undefined {
-    const guesses = this.files.get(file)?.guesses;
-    if (!guesses?.has(stream)) return stream;
+    const { guesses, hasOthers } = this.files.get(file) ?? {};
+    // A word before only some events is no fixed tag.
+    if (!guesses?.has(stream) || (hasOthers && !hasHsmId(stream ?? ''))) return stream;
     const ownId = hsmIdIn((file.isOwn ? this.defaultName(file) : file.known) ?? '');
     const isBeaten = guesses.size === 1 && ownId !== undefined && ownId !== stream;
     return isBeaten || this.refuted.has(stream) ? undefined : stream;

@@ -132,6 +132,7 @@ export function toRecordLog(log: NamedLog, number: number): RecordLog {
     isFetched: log.name !== undefined && isFromLogGroup(log),
     cluster,
     nowUsecs: msToUsecs(Math.max(Date.now(), log.readAtMs ?? 0) + dayMs),
+    formerOf: log.locationOf ? (row) => log.locationOf?.(row).former : log.log.formerOf,
     ...(log.expired && { expired: log.expired }),
   };
 }

@@ -4,6 +4,7 @@ import { eventClue } from '../../log/embedded/eventClue';
 import { withoutFreeText } from '../../log/syntax/freeText';
 import { AuditLog } from '../../log/table/auditLog';
 import { looksLikeAuditLog } from '../../log/table/looksLikeAuditLog';
+import { blankHead } from './affixedDocument';
 import { unwrapDocument } from './unwrappedText';
 
 /** A raw log has an event within so many characters. */
@@ -21,7 +22,7 @@ const documents: readonly (string | undefined)[] = [
 /** Whether a text starts as a log that the audit language suits. */
 export function isRawLogText(text: string): boolean {
   return (
-    looksLikeAuditLog(text.slice(0, rawHeadLength)) &&
+    looksLikeAuditLog(blankHead(text).slice(0, rawHeadLength)) &&
     !documents.includes(detectWrappingContainer(withoutFreeText(text.slice(0, headLength)))?.name)
   );
 }

@@ -1,6 +1,10 @@
 import * as l10n from '@vscode/l10n';
 import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
-import { type BootDays, EventsByBoot } from '../../cluster/checkpoints/eventsByBoot';
+import {
+  type BootDays,
+  EventsByBoot,
+  type StoredText,
+} from '../../cluster/checkpoints/eventsByBoot';
 import { findClusterId } from '../../log/syntax/streamNames';
 import { TextBytes } from '../../log/scan/logBytes';
 import type { AuditLog } from '../../log/table/auditLog';
@@ -13,6 +17,7 @@ import { DamagedFile } from '../input/inputErrors';
 import { isUnread } from '../input/note';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
+import type { NamedLog } from '../input/namedLog';
 
 /** Logs whose events are grouped by boot and day: one side of a comparison. */
 export interface GroupedLogs {
@@ -37,7 +42,7 @@ export class LogGrouper {
     if (batch.client !== undefined || batch.length === 0) return;
     if (!this.originals.has(file) && hasOriginalText(batch)) this.originals.add(file);
     for (const cluster of clustersOf(batch)) this.clusters.add(cluster);
-    const untimed = groupLogEvents(this.grouped, batch.log, batch.context.stream);
+    const untimed = groupLogEvents(this.grouped, batch.part, batch.context.stream);
     if (untimed > 0) this.untimed.set(file, (this.untimed.get(file) ?? 0) + untimed);
   }
 
@@ -83,11 +88,22 @@ export class LogGrouper {
 /** @returns the number of events without a time */
 export function groupLogEvents(
   grouped: EventsByBoot,
-  { content, table }: AuditLog,
+  source: Pick<NamedLog, 'log' | 'locationOf'>,
   stream: string | undefined,
 ): number {
+  const { content, table } = source.log;
   const bytes = content instanceof FileText ? content : new TextBytes(content);
-  return grouped.add(table, { content, bytes }, stream);
+  return grouped.add(table, { content, bytes, formers: listFormerReadings(source) }, stream);
+}
+
+/** Affixes show on the first or the last event, so other logs are not searched. */
+function listFormerReadings({
+  log,
+  locationOf,
+}: Pick<NamedLog, 'log' | 'locationOf'>): StoredText['formers'] {
+  const { length, table } = log;
+  if (length === 0 || ![0, length - 1].some((row) => locationOf?.(row).former)) return undefined;
+  return new Map(Array.from({ length }, (_, row) => [table.start(row), locationOf?.(row).former]));
 }
 
 /** The text of the first audit event, which shows whether a tool has rewritten the log. */

@@ -20,11 +20,20 @@ export function compareWithBlocks(
       only !== undefined && keys.length === 1
         ? found.between(...only)
         : keys.flatMap((run) => found.between(...run));
-    if (blocks.length === 1 && within.length === found.rows.length) {
+    if (
+      blocks.length === 1 &&
+      block.formerHsm === undefined &&
+      within.length === found.rows.length
+    ) {
       rest = [];
       return compareWithBlock(block, found, within, context);
     }
-    const rows = within.filter((row) => !isCovered.has(row));
+    const { formerHsm } = block;
+    const rows = within.filter((row) =>
+      formerHsm === undefined
+        ? !isCovered.has(row)
+        : (found.former(row)?.stream ?? formerHsm) === formerHsm,
+    );
     for (const row of rows) isCovered.add(row);
     return compareWithBlock(block, found, rows, context);
   });
@@ -40,7 +49,9 @@ function compareWithBlock(
   const { hasher, expiryUsecs, absent } = context;
   const gone = block.runs.length > 0 ? findMissingRuns(block, found, rows) : [];
   if (gone.length === 0 && rows.length >= block.events) {
-    if (found.hash(rows, hasher) === block.sha256) return [toDayRange(block, 'same')];
+    const { sha256 } = block;
+    if (found.hash(rows, hasher) === sha256 || found.formerHash(rows, hasher) === sha256)
+      return [toDayRange(block, 'same')];
     const late = findLateRows(block, found, rows, context);
     if (late.length > 0)
       return [

@@ -1,7 +1,13 @@
-import { hsmIdIn, isDoubtfulHsmId } from '../../log/syntax/hsmId';
-import { getOrAdd } from '../../log/collections/maps';
+import { hasHsmId, hsmIdIn, isDoubtfulHsmId } from '../../log/syntax/hsmId';
+import { getOrAdd, groupBy } from '../../log/collections/maps';
 import { dayUsecs } from '../../log/time/units';
-import { type CheckpointBoot, bootNameKey, type BootName, byBoot } from './checkpoint';
+import {
+  type CheckpointBoot,
+  bootNameKey,
+  type BootName,
+  byBoot,
+  type HashedBlock,
+} from './checkpoint';
 import type { BootDays } from './eventsByBoot';
 
 /** A boot in a checkpoint, or in a copy of the logs. */
@@ -21,9 +27,10 @@ export interface BootPair {
  * one of those that has an event at the same microsecond.
  */
 export function pairBoots(
-  references: readonly ReferenceBoot[],
+  stored: readonly ReferenceBoot[],
   found: readonly BootDays[],
 ): readonly BootPair[] {
+  const references = withPresentNames(stored, found);
   const pairs = new Map<string, BootPair>();
   const pair = (boot: BootName, reference?: ReferenceBoot): BootPair => {
     const { kind, hsm, rebootCounter } = boot;
@@ -84,6 +91,39 @@ export function pairBoots(
     join(references.find(isFormer) ?? boot, boot);
   }
   return [...pairs.values()].sort((one, other) => byBoot(one.name, other.name));
+}
+
+/**
+ * Up to version 0.15.2, any word before an event named its HSM, even a level or a time. A checkpoint's boot with a
+ * name that the logs no longer have goes to the boot that has its events. Several such boots may go to one.
+ */
+function withPresentNames(
+  references: readonly ReferenceBoot[],
+  found: readonly BootDays[],
+): readonly ReferenceBoot[] {
+  const present = new Set(found.map(({ hsm }) => hsm));
+  const holders = references.map((one) =>
+    'blocks' in one && one.hsm !== undefined && !hasHsmId(one.hsm) && !present.has(one.hsm)
+      ? found.filter((boot) => mayBeSameBoot(one, boot) && shareTime(one, boot))
+      : [],
+  );
+  // One word joined these HSMs, as the lack of a name does.
+  const joined = new Set(holders.filter(({ length }) => length > 1).flat());
+  const renamed = references.map((one, at) => {
+    const [boot] = holders[at] ?? [];
+    if (boot === undefined || !('blocks' in one)) return one;
+    const blocks = one.blocks.map((block) => ({ ...block, formerHsm: one.hsm }));
+    return { ...one, hsm: joined.has(boot) ? undefined : boot.hsm, blocks };
+  });
+  return Array.from(groupBy(renamed, bootNameKey).values(), (all) => {
+    if (all.length === 1) return all[0];
+    const blocks = all.flatMap((one) => ('blocks' in one ? one.blocks : []));
+    return { ...all[0], blocks: blocks.sort(byDayAndOwnFirst) };
+  });
+}
+
+function byDayAndOwnFirst(one: HashedBlock, other: HashedBlock): number {
+  return one.day - other.day || Number('formerHsm' in one) - Number('formerHsm' in other);
 }
 
 /** Unnamed HSMs with the same reboot counter were hashed as one boot. Finds them, now that they have names. */

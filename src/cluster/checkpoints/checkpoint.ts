@@ -32,6 +32,8 @@ export interface DayExtent extends InclusiveUsecsRange {
 
 export interface HashedBlock extends DayExtent {
   readonly sha256: string;
+  /** During a comparison: the false name under which it is stored. See `pairBoots`. */
+  readonly formerHsm?: string | undefined;
 }
 
 export interface CheckpointBoot extends BootName {

@@ -101,7 +101,8 @@ export function* hashNewEvents(
         if (range.reason !== 'before-since') all.push({ ...range, boot: pair.name });
       yield;
     }
-    if (blocks.length > 0) boots.push({ ...pair.name, blocks });
+    for (const [hsm, own] of groupBy(blocks, ({ formerHsm }) => formerHsm ?? pair.name.hsm))
+      boots.push({ ...pair.name, hsm, blocks: own });
   }
   return { boots, ranges: all, conflicts };
 }

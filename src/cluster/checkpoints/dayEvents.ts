@@ -1,4 +1,5 @@
 import { partitionPoint } from '../../log/collections/binarySearch';
+import type { FormerReading } from '../../log/table/formerReading';
 import { type BlockHasher, byBytes, canonicalText, hasherInputBytes } from './canonicalForm';
 import type { HashedBlock, BootName, DayExtent } from './checkpoint';
 import type { DayChunk, BootDays, StoredText } from './eventsByBoot';
@@ -58,6 +59,10 @@ export class DayEvents {
     return canonicalText(this.storedText(row), this.kind === 'certificates');
   }
 
+  former(row: number): FormerReading | undefined {
+    return this.stored(row)?.formers?.get(this.start(row));
+  }
+
   /** The rows whose keys are from `first` to `last`. */
   between(first: number, last: number): DayRows {
     const { rows } = this;
@@ -105,6 +110,15 @@ export class DayEvents {
           hasher.add(this.text(row));
       }
     }
+    return hasher.end();
+  }
+
+  /** The hash that version 0.15.2 gave these events; undefined if it read them as they are read now. */
+  formerHash(rows: DayRows, hasher: BlockHasher): string | undefined {
+    const ends = rows.map((row) => this.former(row)?.end ?? '');
+    if (this.kind === 'certificates' || ends.every((end) => end === '')) return undefined;
+    for (const [at, row] of rows.entries())
+      hasher.add(canonicalText(this.text(row).slice(0, -1) + (ends[at] ?? ''), false));
     return hasher.end();
   }
 

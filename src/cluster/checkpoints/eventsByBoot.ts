@@ -3,6 +3,7 @@ import { findClusterId } from '../../log/syntax/streamNames';
 import type { LogBytes } from '../../log/scan/logBytes';
 import { Has } from '../../log/scan/shape';
 import type { EventTable } from '../../log/table/eventTable';
+import type { FormerReading } from '../../log/table/formerReading';
 import { formatHex } from '../../log/text/exactNumber';
 import type { LogText } from '../../log/text/logText';
 import { dayUsecs } from '../../log/time/units';
@@ -12,6 +13,8 @@ import { bootNameKey, bootKinds, type BootName } from './checkpoint';
 export interface StoredText {
   readonly content: LogText;
   readonly bytes: Pick<LogBytes, 'fill'>;
+  /** By the start of each event, for a log with affixes. */
+  readonly formers?: ReadonlyMap<number, FormerReading | undefined> | undefined;
 }
 
 /** Events of one boot and day in one text: 24 bytes each. */

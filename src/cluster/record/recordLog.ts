@@ -1,6 +1,7 @@
 import { minuteUsecs, type UsecsRange } from '../../log/time/units';
 import type { AuditLog } from '../../log/table/auditLog';
 import type { EventTable } from '../../log/table/eventTable';
+import type { FormerReadings } from '../../log/table/formerReading';
 import type { Float64ArrayOf } from '../../log/collections/typedArrays';
 
 /** How far new events may lag behind those already replayed, in µs. */
@@ -23,6 +24,7 @@ export interface RecordLog {
   readonly cluster?: string | undefined;
   /** An event's HSM, if the table lacks it. The replay sets it where it can tell: see `UnnamedHsms`. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;
+  readonly formerOf?: FormerReadings | undefined;
   /** The present, with a day to spare for clocks that differ. Unix µs. */
   readonly nowUsecs?: number;
   readonly expired?: readonly ExpiredTime[] | undefined;

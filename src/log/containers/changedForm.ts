@@ -38,7 +38,7 @@ export function detectChangedForm(text: string): ChangedForm | undefined {
   if (name === 'changed-lines') return detectLineForm(head);
   // Certificate events are JSON themselves, and the index knows some custom prefixes.
   if (beginsWithEvent(head)) return undefined;
-  return name === 'named-events' ? 'prefixed' : 'records';
+  return name === 'affixed' ? 'prefixed' : 'records';
 }
 
 /** Like `detectChangedForm`, and also finds colours that begin further down. */

@@ -13,7 +13,8 @@ import { changedLines, minLines, quotedLines } from './lines/changedLines';
 import { bareRows } from './text/bareRows';
 import { copiedTable } from './text/copiedTable';
 import { insightsText } from './text/insightsText';
-import { namedEvents } from './lines/namedEvents';
+import { affixedEvents } from './lines/affixedEvents';
+import { mayGetAffixes } from './lines/affixes';
 import { packedText } from './text/packedText';
 import { prefixedJson } from './lines/prefixedJson';
 import { ByteText, appendBytes } from '../syntax/byteText';
@@ -41,7 +42,7 @@ const containers: readonly Container[] = [
   packedText,
   escapedLines, // before text, which would see events with only a time
   changedLines, // before text: the first line may have a known prefix
-  namedEvents,
+  affixedEvents,
   prefixedText,
   rawText,
 ];
@@ -78,7 +79,11 @@ export function detectContainer(head: string, hasMore = false): Container | unde
   // The tail of one event plus the next one's time looks like changed lines until more arrives.
   const isShort = found === changedLines && countLineEnds(text, 0, text.length) < minLines;
   const isTooEarly =
-    hasMore && (isDamaged || isShort || (mayBeText && mayGetColumns(text, containerHead.isJson)));
+    hasMore &&
+    (isDamaged ||
+      isShort ||
+      (mayBeText && mayGetColumns(text, containerHead.isJson)) ||
+      (found === prefixedText && mayGetAffixes(text)));
   return isTooEarly ? undefined : found;
 }
 

@@ -2,6 +2,7 @@ import { getOrAdd } from '../collections/maps';
 import { lastAtOrBefore, lastNotAbove } from '../collections/binarySearch';
 import { AuditLog } from '../table/auditLog';
 import { EventTable } from '../table/eventTable';
+import type { FormerReading } from '../table/formerReading';
 import type { LogSeries } from '../table/indexLog';
 import { JoinedTexts } from '../table/joinedLog';
 import type { EventLocation, LogPart } from '../table/logPart';
@@ -36,6 +37,7 @@ export function indexUnwrapped({ events, ...others }: Unwrapped, series?: LogSer
   const streams = new NameRuns();
   const clusters = new NameRuns();
   const guesses = new Set<string | undefined>();
+  const formers: FormerReading[] = [];
   const name = (first: number, { stream, isGuess, cluster }: RecordOrigin) => {
     if (isGuess && !guesses.has(stream)) guesses.add(copyString(stream));
     streams.add(first, stream);
@@ -48,6 +50,7 @@ export function indexUnwrapped({ events, ...others }: Unwrapped, series?: LogSer
       const { source } = one;
       if (source) places.set([source.offset, source.length, source.line], 3 * index);
       size += source?.length ?? utf8Length(one.message);
+      if (one.former) formers[index] = copyFormer(one.former, formers[index - 1]);
       name(index++, one);
     } else {
       places.set(one.locations, 3 * index);
@@ -62,10 +65,13 @@ export function indexUnwrapped({ events, ...others }: Unwrapped, series?: LogSer
   const log = hasStreams ? enterStreams(texts.log, streamAt) : texts.log;
   const firstRecord = events[0]?.record ?? 0;
   const isOnlyNumbered =
-    clusters.names.length === 1 && places.every((value) => value === 0) && texts.isOneToOne;
+    clusters.names.length === 1 &&
+    formers.length === 0 &&
+    places.every((value) => value === 0) &&
+    texts.isOneToOne;
   const locationOf = isOnlyNumbered
     ? numberRecords(firstRecord, clusters.at(0))
-    : createLocator(texts, places, clusters, firstRecord);
+    : createLocator(texts, places, clusters, formers, firstRecord);
   const rowAfter = (offset: number): number =>
     lastNotAbove(log.length, (row) => locationOf(row).offset ?? -1, offset) + 1;
   const strayTexts = others.foreign.map(({ location, text, ...origin }) => ({
@@ -94,12 +100,21 @@ function createLocator(
   texts: JoinedTexts,
   places: Float64Array,
   clusters: NameRuns,
+  formers: readonly FormerReading[],
   firstRecord: number,
 ): (row: number) => EventLocation {
   return (row) => {
     const text = texts.textIndexOf(row);
     const { offset, length, line } = readRunLocation(places, text) ?? {};
-    return { offset, length, line, record: firstRecord + text, cluster: clusters.at(text) };
+    const location = {
+      offset,
+      length,
+      line,
+      record: firstRecord + text,
+      cluster: clusters.at(text),
+    };
+    const former = formers[text];
+    return former ? { ...location, former } : location;
   };
 }
 
@@ -136,6 +151,12 @@ export function enterStreams(
     table.add(named, rows);
   }
   return new AuditLog(log.content, table);
+}
+
+/** Consecutive events share one copy. */
+function copyFormer({ stream, end }: FormerReading, before?: FormerReading): FormerReading {
+  const isSame = before !== undefined && before.stream === stream && before.end === end;
+  return isSame ? before : { stream: copyString(stream), end: copyString(end) };
 }
 
 /** The name in a record is a sliced string, which keeps its whole parent in memory. */

@@ -4,6 +4,7 @@ import { guessedHsm, hsmIdIn } from '../syntax/hsmId';
 import { partitionOf } from '../event/sessionHandle';
 import { addTo, getOrAdd } from '../collections/maps';
 import type { EventTable } from '../table/eventTable';
+import type { FormerReadings } from '../table/formerReading';
 import { tallyOf } from '../table/pieceTally';
 import { formatHex } from '../text/exactNumber';
 
@@ -12,6 +13,9 @@ export interface NamedTable {
   readonly name: string;
   /** Undefined for a log that was fetched. */
   readonly fileName?: string | undefined;
+  /** An event's HSM, if the table lacks it. */
+  readonly streamOf?: ((row: number) => string | undefined) | undefined;
+  readonly formerOf?: FormerReadings | undefined;
 }
 
 /** A file that has events of an HSM, and is not named after it. */
@@ -33,6 +37,7 @@ export const formerNamings: readonly ((source: FormerSource, id: string) => stri
 
 export class FormerNames {
   private sources: Map<string, FormerSource[]> | undefined;
+  private words: Map<string, Set<string>> | undefined;
   private readonly answers = new Map<string, boolean>();
 
   constructor(private readonly logs: readonly NamedTable[]) {}
@@ -40,8 +45,15 @@ export class FormerNames {
   of(hsm: string): readonly string[] {
     // Up to version 0.3.0, a guessed HSM was named after its log: `all.log 0x7`.
     const [, partition, own] = /^hsm-(0x[\da-f]{1,2})(?: \((.*)\))?$/s.exec(hsm) ?? [];
-    if (partition) return this.logs.map(({ name }) => `${own ?? name} ${partition}`);
-    return this.sourcesOf(hsm).flatMap((source) => formerNamings.map((name) => name(source, hsm)));
+    const names = partition
+      ? this.logs.map(({ name }) => `${own ?? name} ${partition}`)
+      : this.sourcesOf(hsm).flatMap((source) => formerNamings.map((name) => name(source, hsm)));
+    return [...names, ...this.wordsOf(hsm)];
+  }
+
+  /** Up to version 0.15.2, any word before its events was taken for an HSM's name, such as `INFO`. */
+  wordsOf(hsm: string): readonly string[] {
+    return [...((this.words ??= findWords(this.logs)).get(hsm) ?? [])];
   }
 
   /** Whether a former name passes a test. Cached by `key`, because a search asks again for each file. */
@@ -53,6 +65,20 @@ export class FormerNames {
   sourcesOf(hsm: string): readonly FormerSource[] {
     return (this.sources ??= findSources(this.logs)).get(hsm) ?? [];
   }
+}
+
+function findWords(logs: readonly NamedTable[]): Map<string, Set<string>> {
+  const words = new Map<string, Set<string>>();
+  for (const { table, name, streamOf, formerOf } of logs) {
+    // The first event decides whether words are taken out of a log's prefixes.
+    if (table.length === 0 || formerOf?.(0) === undefined) continue;
+    for (let row = 0; row < table.length; row++) {
+      const word = formerOf(row)?.stream;
+      const hsm = streamOf?.(row) ?? table.stream(row) ?? name;
+      if (word !== undefined && word !== hsm) getOrAdd(words, hsm, () => new Set()).add(word);
+    }
+  }
+  return words;
 }
 
 function findSources(logs: readonly NamedTable[]): Map<string, FormerSource[]> {

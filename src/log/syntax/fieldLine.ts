@@ -216,9 +216,9 @@ export function findJoinedEvent(text: string, start: number, end: number): numbe
   const line = newFieldLine();
   if (readFieldLine(text, start, end, line)) {
     if (line.label?.id === 'time') return undefined;
-    // `Host Time` is a label of its own.
+    // `Host Time` is a label of its own, unlike `1772441836082 Time`.
     const isOfLabel = line.labelEnd > time && trimBlanks(text, start, time) < time;
-    if (isOfLabel) return undefined;
+    if (isOfLabel && !/\d/.test(text.slice(line.labelStart, time))) return undefined;
   }
   return secondLabels.has(knownLabel(text, end + 1)) ? prefixStart(text, first, time) : undefined;
 }

@@ -54,8 +54,13 @@ const word = new RegExp(
   'i',
 );
 
+/** Whether a word can be part of a timestamp. */
+export function isTimeWord(text: string): boolean {
+  return word.test(text);
+}
+
 /** Whether a line is only a timestamp. Consoles and tools put a redundant one above each event. */
 export function isTimestampLine(line: string): boolean {
   if (line.length > longest || !/\d:\d\d|\d{10}/.test(line)) return false;
-  return line.split(/[\s[\]()]+/).every((one) => word.test(one));
+  return line.split(/[\s[\]()]+/).every(isTimeWord);
 }

@@ -1,6 +1,6 @@
 import { findMatchEnd, matchAt } from '../text/matchAt';
 import { hsmIdIn } from './hsmId';
-import { findClusterId } from './streamNames';
+import { findClusterId, mayNameStream } from './streamNames';
 import { type PrefixForm, prefixForms } from './prefixForms';
 
 /** A parsed prefix. */
@@ -8,6 +8,8 @@ export interface LinePrefix {
   readonly form: PrefixForm['name'];
   /** Where the event's own text begins. */
   readonly end: number;
+  /** What stands in the place of the stream. It may be a level or a number instead. */
+  readonly word: string | undefined;
   readonly stream: string | undefined;
   readonly cluster: string | undefined;
 }
@@ -72,8 +74,9 @@ export function readPrefix(text: string, first: number): LinePrefix | undefined 
   if (form === undefined) return undefined;
   const { name, pattern } = form;
   const end = pattern.lastIndex;
-  const { group, alone, stream: word = alone } = matchAt(pattern, text, first)?.groups ?? {};
+  const { group, alone, stream: printed = alone } = matchAt(pattern, text, first)?.groups ?? {};
   // Brackets, quotes and separators are no part of a name.
-  const stream = word !== undefined && /[\]>"',;|=]/.test(word) ? (hsmIdIn(word) ?? word) : word;
-  return { form: name, end, stream, cluster: findClusterId(group) ?? findClusterId(stream) };
+  const word = printed && /[\]>"',;|=]/.test(printed) ? (hsmIdIn(printed) ?? printed) : printed;
+  const stream = word && (word.startsWith('hsm-') || mayNameStream(word)) ? word : undefined;
+  return { form: name, end, word, stream, cluster: findClusterId(group) ?? findClusterId(stream) };
 }

@@ -53,7 +53,8 @@ function prefixPattern(source: string): RegExp {
 
 /**
  * Every known prefix, shared by the containers, the decoder and the index. The first match wins, so
- * more specific ones come first.
+ * more specific ones come first. Checkpoints hash events without these, so the list must not change:
+ * `affixes.ts` reads all other prefixes.
  */
 export const prefixForms: readonly [PrefixForm, ...PrefixForm[]] = [
   // `aws logs tail`: `time stream message` (`--format detailed`, the default), or `time stream` with

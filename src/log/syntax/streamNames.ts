@@ -6,6 +6,32 @@ export function findClusterId(name: string | undefined): string | undefined {
   return name === undefined ? undefined : clusterId.exec(name)?.[0];
 }
 
+const levels = 'trace|debug|verbose|info|notice|warn|warning|err|error|severe|critical|fatal';
+/** WEST is left out, because it is more likely a name. */
+const zones =
+  'z|am|pm|utc|gmt|[ce]es?t|wet|[acemnp][ds]t|ak[ds]t|a[cew][ds]t|nz[ds]t|[bhijk]st|msk|sgt|hkt|brt|sast';
+const levelOrZone = new RegExp(String.raw`^(?:${levels}|${zones})(?:[+-]\d{1,4})?$`, 'i');
+
+export function isLevelOrZone(word: string): boolean {
+  return levelOrZone.test(word);
+}
+
+export function isIpAddress(word: string): boolean {
+  return /\d\.\d{1,3}\.\d{1,3}\.\d/.test(word);
+}
+
+/** A word without the ASCII punctuation at its ends. */
+const bareWord = /[^\0-/:-@[-`{-~](?:.*[^\0-/:-@[-`{-~])?/;
+/** A long number, a date or a time: `1772438400.123`, `20260302T0857Z`. */
+const numeral = /^(?:\d[\d\W_]{2,}|\d{8}T[\d.]+Z?)$/;
+
+/** Whether a word in a prefix may name a stream. Long numbers, punctuation, levels and time zones do not. */
+export function mayNameStream(word: string): boolean {
+  const [bare] = bareWord.exec(word) ?? [];
+  if (bare === undefined || /^[+-]\d+$/.test(word)) return false;
+  return numeral.test(bare) ? isIpAddress(bare) : !isLevelOrZone(bare);
+}
+
 /** The last part of a Windows or POSIX path. It names an HSM whose id is unknown. */
 export function lastPathPart(path: string): string {
   // A stream name in an export can be of any length.

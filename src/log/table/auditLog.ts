@@ -4,6 +4,7 @@ import { EventLookups } from './eventLookups';
 import type { TextPosition } from '../syntax/textPositions';
 import { type LogText, commonPrefixLength } from '../text/logText';
 import { EventTable, RowKind } from './eventTable';
+import type { FormerReadings } from './formerReading';
 import { indexSteps, type IndexFrom } from './indexLog';
 import { findLastSplitPoint } from '../scan/splitPoints';
 import { TextBytes } from '../scan/logBytes';
@@ -14,6 +15,8 @@ export class AuditLog {
   constructor(
     readonly content: LogText,
     readonly table: EventTable,
+    /** For an open document whose events have affixes. */
+    readonly formerOf?: FormerReadings,
   ) {}
 
   /** The whole text as one string. This can be slow: prefer `content`. */

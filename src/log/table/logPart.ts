@@ -1,6 +1,7 @@
 import type { LogBytes } from '../scan/logBytes';
 import { withSpaces } from '../text/blanks';
 import type { AuditLog } from './auditLog';
+import type { FormerReading } from './formerReading';
 import { firstStrayLine, findStrayRanges, readStrayText } from './strayRanges';
 import { tallyOf } from './pieceTally';
 import type { LogText } from '../text/logText';
@@ -16,7 +17,7 @@ export interface LogPart {
   readonly isInPlace: boolean;
   /** For a part that was indexed in its file: the text of the whole file, and where the part begins. */
   readonly inFile?: { readonly text: LogText; readonly offset: number; readonly line: number };
-  /** The streams in its table that are only known by the form of an HSM id. */
+  /** The streams in its table that are only known by the form of an HSM id, or as a word in a prefix. */
   readonly guesses?: ReadonlySet<string | undefined>;
   /** The clusters that its records name. */
   readonly clusters?: readonly string[];
@@ -36,6 +37,7 @@ export interface EventLocation {
   readonly record?: number | undefined;
   /** The cluster named by its record. */
   readonly cluster?: string | undefined;
+  readonly former?: FormerReading;
 }
 
 /** What a part holds besides events. */

@@ -1,7 +1,7 @@
 /** Rebuilds faults as earlier versions reported them, so that their reviews and baselines still match. */
 import { formerNamings } from '../../../log/search/formerNames';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import { logOf } from '../../record/recordLog';
+import { logOf, rowOf } from '../../record/recordLog';
 import type { Fault } from '../activity/faults';
 
 export interface ArchiveFault extends Fault {
@@ -35,8 +35,33 @@ export interface RenamedFault extends Fault {
   readonly present?: Fault;
 }
 
-/** The lists of faults that version 0.5.0 may have had, when it did not recognise the ids of their HSMs. */
+/** The lists of faults that earlier versions may have had, under other names of their HSMs. */
 export function listRenamedFaults(
+  faults: readonly Fault[],
+  record: ClusterRecord,
+): readonly (readonly RenamedFault[])[] {
+  return [...listUnnamedFaults(faults, record), ...listMisnamedFaults(faults, record)];
+}
+
+/** The faults as version 0.15.2 had them, if it took words in their events' prefixes for HSMs. */
+function listMisnamedFaults(
+  faults: readonly Fault[],
+  { logs, formerNames }: ClusterRecord,
+): readonly (readonly RenamedFault[])[] {
+  const renamed = faults.map((present): RenamedFault => {
+    const { event, hsm } = present;
+    if (hsm === undefined) return present;
+    const word =
+      event === undefined
+        ? formerNames.wordsOf(hsm)[0]
+        : logs[logOf(event)]?.formerOf?.(rowOf(event))?.stream;
+    return word === undefined ? present : { ...present, hsm: word, present };
+  });
+  return renamed.some(({ present }) => present) ? [renamed] : [];
+}
+
+/** The lists of faults that version 0.5.0 may have had, when it did not recognise the ids of their HSMs. */
+function listUnnamedFaults(
   faults: readonly Fault[],
   record: ClusterRecord,
 ): readonly (readonly RenamedFault[])[] {

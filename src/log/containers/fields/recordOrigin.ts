@@ -1,4 +1,5 @@
 import { hasHsmId, hsmIdIn, isUsualHsmId } from '../../syntax/hsmId';
+import type { FormerReading } from '../../table/formerReading';
 import { terminalCodes } from '../../text/printable';
 import { isNullPlaceholder } from './nullPlaceholders';
 import { findClusterId } from '../../syntax/streamNames';
@@ -7,11 +8,12 @@ import { fieldForName, type RecordEntry } from './fieldNames';
 /** Where a container says its events come from. */
 export interface RecordOrigin {
   readonly stream?: string | undefined;
-  /** Whether the stream is only known by the form of an HSM id. See `HsmGuesses`. */
+  /** Whether the stream is only known by the form of an HSM id, or as a word in a prefix. See `HsmGuesses`. */
   readonly isGuess?: true | undefined;
   readonly cluster?: string | undefined;
   /** Other sources named, such as a host or file. All lines of one event share them. */
   readonly places?: string | undefined;
+  readonly former?: FormerReading | undefined;
 }
 
 /**
@@ -151,7 +153,10 @@ export function mergeOrigins(
   const isOuterKnown = outer.stream !== undefined && !outer.isGuess;
   const { stream, isGuess } =
     origin.stream === undefined || (origin.isGuess && isOuterKnown) ? outer : origin;
-  return { stream, isGuess, cluster: origin.cluster ?? outer.cluster, places: origin.places };
+  const { cluster = outer.cluster, places, former = outer.former } = origin;
+  return former
+    ? { stream, isGuess, cluster, places, former }
+    : { stream, isGuess, cluster, places };
 }
 
 /** Whether to use a stream name verbatim: it is in CloudWatch's own member, and is no ARN, JSON or markup. */

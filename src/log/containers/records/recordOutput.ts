@@ -69,7 +69,12 @@ export class RecordOutput {
     const message = withoutGrepColours(text);
     const { stream = this.options.stream, cluster = this.options.cluster, isGuess } = origin;
     const event = { kind, message, stream, cluster, source: location, record: this.record++ };
-    this.sink.event(isGuess ? { ...event, isGuess } : event);
+    const { former } = origin;
+    this.sink.event(
+      isGuess || former
+        ? Object.assign(event, isGuess && { isGuess }, former && { former })
+        : event,
+    );
   }
 
   run(events: Omit<RecordRun, 'record'>): void {

@@ -1,4 +1,5 @@
 import { blankLine, type TextRun } from '../../table/joinedLog';
+import type { FormerReading } from '../../table/formerReading';
 import type { SourceLocation } from '../sourceLocation';
 
 /** One event, taken out of its container. */
@@ -19,6 +20,7 @@ export interface EventRecord {
   readonly source: SourceLocation | undefined;
   /** The number of the event in its file, from 0. */
   readonly record: number;
+  readonly former?: FormerReading;
 }
 
 /** Consecutive events in columns, without an object or a string for each. */

@@ -1,11 +1,13 @@
 import type * as vscode from 'vscode';
+import { indexAffixedText, isAffixedText } from '../../../answers/input/affixedDocument';
 import { nameAfterPath } from '../../../answers/input/documentOrigin';
 import { prepareSingleLogRecord } from '../../../cluster/subjects/singleLogRecord';
 import { AuditLog } from '../../../log/table/auditLog';
 import { EventTable } from '../../../log/table/eventTable';
 import { indexSteps } from '../../../log/table/indexLog';
-import { inSlices, type Slicing, type Steps } from '../../../log/collections/slices';
+import { atOnce, inSlices, type Slicing, type Steps } from '../../../log/collections/slices';
 import { ChunkedText, textLength } from './documentText';
+import { hasAffixedEvents } from './rawLines';
 import { matchesSavedFile, openSavedBytes, type OpenSaved, type SavedBytes } from './savedBytes';
 import { lazy } from '../../platform/lazy';
 
@@ -30,7 +32,7 @@ export class DocumentIndexer {
   /** Synchronously returns the log with its full text. Valid only while `isCurrent`. */
   indexSync(): AuditLog {
     // Starting over with the whole text is faster than finishing chunk by chunk.
-    this.log ??= nameAfterPath(AuditLog.of(this.document.getText()), this.document.uri.path);
+    this.log ??= nameAfterPath(atOnce(indexWholeText(this.document)), this.document.uri.path);
     this.log.content.toString(); // pins the text against later edits
     return this.log;
   }
@@ -73,11 +75,17 @@ function* stepsWhile<Result>(
 /** VS Code joins this many lines in a few milliseconds. */
 const fewLines = 20_000;
 
+function indexWholeText(document: vscode.TextDocument): Generator<unknown, AuditLog, undefined> {
+  const text = document.getText();
+  return isAffixedText(text) ? indexAffixedText(text, document.uri.path) : AuditLog.inSteps(text);
+}
+
 function* readingSteps(
   document: vscode.TextDocument,
   openSaved: OpenSaved,
 ): Generator<unknown, AuditLog, undefined> {
-  if (document.lineCount <= fewLines) return yield* AuditLog.inSteps(document.getText());
+  if (document.lineCount <= fewLines || hasAffixedEvents(document))
+    return yield* indexWholeText(document);
   const saved = openSavedBytes(document, openSaved);
   if (saved !== undefined) {
     try {

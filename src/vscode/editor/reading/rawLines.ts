@@ -1,4 +1,5 @@
 import type * as vscode from 'vscode';
+import { blankHead, isAffixedText } from '../../../answers/input/affixedDocument';
 import { getOrAdd } from '../../../log/collections/maps';
 import {
   type ChangedForm,
@@ -15,10 +16,14 @@ import { rangeBetween } from '../../platform/openTexts';
 const escapedTime = new RegExp(`^${escapedEvent}`);
 
 /** Cached per document version, because detecting a container takes much longer than a hover. */
-const detected = new WeakMap<
-  vscode.TextDocument,
-  { version: number; form: ChangedForm | undefined }
->();
+const detected = new WeakMap<vscode.TextDocument, DocumentForm>();
+
+interface DocumentForm {
+  readonly version: number;
+  readonly isAffixed: boolean;
+  /** What remains changed without the affixes. */
+  readonly form: ChangedForm | undefined;
+}
 
 /**
  * Whether a line is unmodified audit log text, which the index and the grammar can read. A document in our
@@ -30,6 +35,7 @@ export function isRawAt(document: vscode.TextDocument, position: vscode.Position
   const at = findLabelInLine(text)?.at;
   if (at === undefined) return true;
   if (escapedTime.test(text.slice(at))) return false;
+  if (hasAffixedEvents(document)) return true;
   // An unknown label may end in a known one.
   return knownLabel(text, 0) !== undefined || /^[a-z\s]+$/i.test(text.slice(0, at));
 }
@@ -43,16 +49,21 @@ export function isReadInPlace(log: AuditLog): boolean {
 
 /** Whether even a single event cannot be read in place. The AWS CLI only adds columns before and after it. */
 export function hasChangedLines(document: vscode.TextDocument): boolean {
-  const form = changedFormOf(document);
+  const { form } = formOf(document);
   return form !== undefined && form !== 'columns';
 }
 
-function changedFormOf(document: vscode.TextDocument): ChangedForm | undefined {
+export function hasAffixedEvents(document: vscode.TextDocument): boolean {
+  return formOf(document).isAffixed;
+}
+
+function formOf(document: vscode.TextDocument): DocumentForm {
   let known = detected.get(document);
   if (known?.version !== document.version) {
-    const form = detectChangedForm(document.getText(rangeBetween(document, 0, headLength)));
-    known = { version: document.version, form };
+    const head = document.getText(rangeBetween(document, 0, headLength));
+    const form = detectChangedForm(blankHead(head));
+    known = { version: document.version, isAffixed: isAffixedText(head), form };
     detected.set(document, known);
   }
-  return known.form;
+  return known;
 }

@@ -134,17 +134,17 @@ describe('text containers', () => {
     }
   });
 
-  it('reads events after an unknown prefix, however the bytes are chunked', () => {
+  it('reads appended events after an unknown prefix, however the bytes are chunked', () => {
     const events = sampleEvents().filter(({ message }) => message.startsWith('Time'));
     const prefix = 'Mar 12 03:12:08 collector[12]: ';
-    const text = events.map(({ message }) => `${prefix}${message}\n`).join('');
+    const text = events.map(({ message }, at) => `${at < 3 ? '' : prefix}${message}\n`).join('');
     for (const size of [Infinity, 90, 7]) {
       const { records, reading } = readBytes(text, [size]);
       assert.deepEqual(
         records.map(({ message }) => message),
         events.map(({ message }) => message),
       );
-      assert.equal(reading.foreignCount, events.length);
+      assert.equal(reading.foreignCount, events.length - 3);
     }
   });
 

@@ -1,0 +1,165 @@
+import assert from 'node:assert/strict';
+import { detectContainer } from '../../../../../src/log/containers/containers';
+import {
+  type AffixedForm,
+  consoleHeadings,
+  isoOf,
+  scriptPrefixes,
+  streamColumns,
+  writeAffixed,
+} from '../../../../fixtures/affixedForms';
+import { readBytes } from '../../../../fixtures/containers/readBytes';
+import { sampleEvents } from '../../../../fixtures/containers/storedEvents';
+
+describe('events with a custom prefix that names their stream', () => {
+  for (const prefix of ['[NAME] ', 'NAME | ', 'stream=NAME ']) {
+    it(`include indented certificate events after “${prefix}”`, () => {
+      const inOrder = sampleEvents(1, 3);
+      const certificatesFirst = inOrder.toSorted((one, other) =>
+        one.stream.localeCompare(other.stream),
+      );
+      assert.match(certificatesFirst[0]?.message ?? '', /^\{\n/);
+      for (const events of [inOrder, certificatesFirst]) {
+        const lines = events.map(({ stream, message }) => prefix.replace('NAME', stream) + message);
+        const { records, reading } = readBytes(`${lines.join('\n')}\n`);
+        assert.deepEqual(
+          records.map(({ message }) => message),
+          events.map(({ message }) => message.trim()),
+        );
+        assert.equal(reading.foreignCount, 0);
+      }
+    });
+  }
+});
+
+const events = sampleEvents(1, 40)
+  .filter(({ message }) => message.startsWith('Time'))
+  .map(({ stream, message }) => ({ hsm: stream, text: message.trim() }));
+const texts = events.map(({ text }) => text);
+const clean: AffixedForm = ({ text }) => `${text}\n\n`;
+const withWord =
+  (word: (at: number) => string): AffixedForm =>
+  ({ text }, at) =>
+    `${isoOf(text)} ${word(at)} ${text}\n`;
+
+function read(content: string, sizes?: readonly number[]) {
+  const { records, reading } = readBytes(content, sizes);
+  return {
+    texts: records.map(({ message }) => message),
+    streams: records.map(({ stream }) => stream),
+    stray: reading.foreign.map(({ text }) => text.trim()),
+  };
+}
+
+const unnamed = { texts, streams: events.map(() => undefined), stray: [] };
+
+describe('a prefix that a script has put before each event', () => {
+  for (const [name, form] of Object.entries<AffixedForm>(scriptPrefixes)) {
+    it(`is removed and names no HSM in the form ${name}, in chunks of any size`, () => {
+      for (const sizes of [[Infinity], [7, 300]])
+        assert.deepEqual(read(writeAffixed(events, form), sizes), unnamed);
+    });
+  }
+
+  it('may have no-break spaces, and be missing from the first event of a copy', () => {
+    const copied = writeAffixed(events, (event, at) =>
+      at === 0 ? clean(event, at) : `${at}:\u00a0${event.text}\n`,
+    );
+    assert.deepEqual(read(copied), unnamed);
+  });
+
+  it('includes the NUL with which sort -z ends a file, also of two joined files', () => {
+    const sorted = [events.slice(0, 5), events.slice(5)].map(
+      (some) => `${writeAffixed(some, scriptPrefixes.nul)}\0`,
+    );
+    assert.deepEqual(read(sorted.join(''), [5]), unnamed);
+  });
+
+  for (const names of [
+    ['EAST', 'WEST'],
+    ['10.0.1.5', '10.0.2.7'],
+    ['1', '2', '3'],
+    ['node1', 'node2'],
+    ['Zürich', 'Genève'],
+  ]) {
+    it(`names HSMs by the recurring words ${names.join(', ')}`, () => {
+      const word = (at: number): string => names[at % names.length] ?? '';
+      assert.deepEqual(
+        read(writeAffixed(events, withWord(word)), [64]).streams,
+        events.map((_, at) => word(at)),
+      );
+    });
+  }
+
+  it('names no HSM by a counter that restarts, has a label or stays small', () => {
+    for (const word of [(at: number) => `${at % 30}`, (at: number) => `event-${at}`])
+      assert.deepEqual(read(writeAffixed(events, withWord(word))), unnamed);
+    const { streams } = read(writeAffixed(events.slice(0, 3), scriptPrefixes.counter));
+    assert.deepEqual(streams, [undefined, undefined, undefined]);
+  });
+
+  for (const odd of ['removed by bob:', '17:', '\0'.repeat(300)]) {
+    it(`does not hide ${JSON.stringify(odd.slice(0, 16))} before one event`, () => {
+      const withId: AffixedForm = ({ hsm, text }) => `[${hsm}] ${text}\n`;
+      for (const form of [clean, scriptPrefixes.brackets, scriptPrefixes.bar, withId]) {
+        const found = read(
+          writeAffixed(events, (event, at) => (at === 9 ? `${odd} ` : '') + form(event, at)),
+        );
+        assert.deepEqual(found.texts, texts);
+        assert.deepEqual(
+          found.stray.map((text) => text.slice(0, 3)),
+          [odd.slice(0, 3)],
+        );
+      }
+    });
+  }
+
+  it('is not found in the lines of a client that quote events', () => {
+    const lines = texts.map(
+      (text) =>
+        `${isoOf(text)} INFO [42] ThreadId(1) [cloudhsm_provider] got ${text.replace(/\s+/g, ' ')}\n`,
+    );
+    assert.equal(detectContainer(lines.join('')), undefined);
+  });
+
+  it('is waited for when the first event comes through a pipe', () => {
+    const content = writeAffixed(events.slice(0, 3), streamColumns.oneLine);
+    for (let end = 1; end < content.length; end++)
+      assert.equal(detectContainer(content.slice(0, end), true)?.name ?? 'affixed', 'affixed');
+  });
+});
+
+describe('the stream’s name after each event', () => {
+  const streams = events.map(({ hsm }) => hsm);
+  for (const [name, form] of Object.entries<AffixedForm>(streamColumns)) {
+    it(`names the HSM below the console’s headings in the form ${name}`, () => {
+      const expected = name === 'oneLine' ? texts.map((text) => text.replace(/\s+/g, ' ')) : texts;
+      for (const sizes of [[Infinity], [11, 300]]) {
+        const found = read(consoleHeadings + writeAffixed(events, form), sizes);
+        assert.deepEqual(found, { texts: expected, streams, stray: [] });
+      }
+    });
+  }
+
+  it('is not taken from a user name', () => {
+    const logins = events
+      .filter(({ text }) => text.includes('User Name'))
+      .map(({ hsm, text }) => ({
+        hsm,
+        text: text.replace(/(User Name.*)/, '$1\thsm-zzzzzzzzzzz'),
+      }));
+    const own = logins.map(({ text }) => text);
+    const hsms = logins.map(({ hsm }) => hsm);
+    assert.deepEqual(read(writeAffixed(logins, streamColumns.column)), {
+      texts: own,
+      streams: hsms,
+      stray: [],
+    });
+    assert.deepEqual(read(writeAffixed(logins, clean)).texts, own);
+  });
+
+  it('must be an id', () => {
+    const rows = writeAffixed(events, (event) => streamColumns.column({ ...event, hsm: 'Link' }));
+    assert.deepEqual(new Set(read(rows).streams), new Set([undefined]));
+  });
+});
