@@ -8,7 +8,7 @@ import { printable } from '../../log/text/printable';
 import { formatEventCount } from '../../log/text/quantities';
 import { isoTime } from '../../log/time/moments';
 import type { ArchiveReport, StreamDeletion } from '../../sources/archive/archiveReport';
-import type { Lapse } from '../../sources/archive/lapses';
+import type { Lapse } from '../../sources/fetch/lapses';
 import { intersectRanges, mergeRanges, toUsecsRange } from '../../sources/model/timeRange';
 import type { Note, NoteCode } from './note';
 import { type MsRange, msToUsecs, secondMs } from '../../log/time/units';

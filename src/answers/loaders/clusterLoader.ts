@@ -362,6 +362,8 @@ export class ClusterLoader implements LogLoader {
       for (const stream of streams) prefetched.add(stream);
       const slice = slices.next(part);
       if (await this.streams.read(slice, context)) {
+        // The rules judge gaps as soon as everything is read.
+        if (this.unread().length === 0) await this.streams.readLapses(context.fetcher);
         slices.grow(this.state.charactersIn({ ...slice, streams: all }), this.allowance);
         if (this.streams.isUpToDate)
           this.readAt = this.askedAt && laterOf(this.askedAt, this.readAt);
@@ -372,6 +374,7 @@ export class ClusterLoader implements LogLoader {
         );
       }
     }
+    if (this.unread().length > 0) await this.streams.readLapses(context.fetcher);
     this.lookBack = undefined;
     this.rests = [];
   }
@@ -412,6 +415,7 @@ export class ClusterLoader implements LogLoader {
       readAtMs,
       cachedUntilMs,
       emptyStreams,
+      expired: this.streams.lapses,
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;

@@ -155,11 +155,7 @@ export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly Pa
   }
   if (hasExpired)
     notes.push(
-      plainNote(
-        l10n.t(
-          'The oldest events have expired in CloudWatch. They come from the cache. Events that were logged and expired between two visits count as missing.',
-        ),
-      ),
+      plainNote(l10n.t('The oldest events have expired in CloudWatch. They come from the cache.')),
     );
   return notes;
 }

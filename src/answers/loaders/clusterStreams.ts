@@ -1,7 +1,9 @@
+import type { ExpiredTime } from '../../cluster/record/recordLog';
 import type { Clock } from '../../sources/clock';
 import { sortStoredEvents } from '../../sources/model/storedEvents';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
 import type { GroupRead, CachingFetcher, GroupRequest } from '../../sources/fetch/cachingFetcher';
+import type { Lapse } from '../../sources/fetch/lapses';
 import { maxLateMs } from '../../sources/fetch/refetchPlan';
 import { Retries } from '../../sources/retries';
 import { type DeletedStream, identityOf } from '../../sources/fetch/streamFolders';
@@ -28,6 +30,7 @@ import {
   type StreamsRead,
 } from '../../sources/noLogs/expiry';
 import type { SearchExpiry } from '../explorerModel/explorerFacts';
+import { toExpiredTime } from '../input/archiveNotes';
 import {
   type StreamsRange,
   type StreamProgress,
@@ -54,6 +57,8 @@ export class ClusterStreams {
   readonly logs = new StreamIndexes();
   /** Cached streams that were deleted in CloudWatch before their events expired. They are left out. */
   deleted: readonly DeletedStream[] = [];
+  /** The times whose events expired between two visits. */
+  lapses: readonly ExpiredTime[] = [];
   /** Whether CloudWatch no longer has the oldest event. */
   hasExpired = false;
   /** Whether the events are from the cache, because the first fetch failed. */
@@ -174,6 +179,15 @@ export class ClusterStreams {
       if (isTooLong && range.from > 0) await read({ streams: [stream], range });
     }
     this.isFromCache = this.logs.oldest !== undefined;
+    await this.readLapses(fetcher);
+  }
+
+  /** Takes the lapses in the times that were read. Elsewhere, CloudWatch may still have the events. */
+  async readLapses(fetcher: CachingFetcher): Promise<void> {
+    const lapses = await fetcher.findLapses(this.all.map(({ stream }) => stream));
+    const isRead = (lapse: Lapse): boolean =>
+      this.isFromCache || !this.unreadOf(lapse.stream).some((one) => intersectRanges(one, lapse));
+    this.lapses = lapses.filter(isRead).map(toExpiredTime);
   }
 
   /** @returns false if the part is too large for one step */

@@ -2,7 +2,7 @@ import type { DirectoryOptions } from '../cache/cacheDirectory';
 import { endOfTimeMs } from '../model/timeRange';
 import { type Deletion, readDeletion } from './deletions';
 import type { ArchivedStream } from './eventArchive';
-import { findLapses, type Lapse, lastReadingMs } from './lapses';
+import { findLapses, type Lapse, lastReadingMs } from '../fetch/lapses';
 import { type ArchiveLoss, checkLeftovers, findLoss } from './losses';
 import { renewTally } from './tallies';
 

@@ -8,7 +8,7 @@ import { type FetchOptions, RangeFetch, type UnreadRange } from '../fetch/rangeF
 import { identityOf, type LabelledFolder, StreamFolders } from '../fetch/streamFolders';
 import type { Cluster, KnownStream, LogStream } from '../model/logGroup';
 import { type DirectoryOptions, diskDirectory } from '../cache/cacheDirectory';
-import { durableCacheFiles, type CacheFiles } from '../cache/cacheFiles';
+import { durableCacheFiles, type CacheFiles, mapFiles } from '../cache/cacheFiles';
 import { allTime, endOfTimeMs } from '../model/timeRange';
 import { ArchiveReport } from './archiveReport';
 import {
@@ -19,10 +19,14 @@ import {
   recordListedEnd,
 } from './deletions';
 import { type ArchivedStream, EventArchive, explainArchiveError } from './eventArchive';
-import { type Expiry, findOldestKept, renewExpiry } from './expiry';
-import { findUnreadTimes, recordLapses } from './lapses';
+import { type Expiry, renewExpiry } from './expiry';
+import { findOldestKept } from '../fetch/oldestKept';
+import { findUnreadTimes, forgetSilentLapses, recordLapses } from '../fetch/lapses';
 import { cacheFolder } from '../files/pathNames';
 import { isTemporaryPath } from '../files/temporaryPath';
+
+/** The files that show that a stream was read: a segment, even a damaged one, or a tally of its events. */
+const readingFile = /\.(index|damaged)$|^held-/;
 
 export interface ArchivedStreamsOptions extends Pick<
   FetchOptions,
@@ -106,9 +110,11 @@ export class ArchivedStreams {
     await this.recordLapses(targets, expiry);
     for (const target of targets) await recordListedEnd(directory.files, target);
     await this.fetchNew(targets);
-    for (const target of targets)
-      if (!this.unread.some(({ stream }) => stream === target.stream))
-        await forgetListedEnd(directory.files, target);
+    for (const target of targets) {
+      if (this.unread.some(({ stream }) => stream === target.stream)) continue;
+      await forgetListedEnd(directory.files, target);
+      await forgetSilentLapses(directory.files, target);
+    }
     const all = [...deleted, ...targets];
     for (const target of all) {
       await archive.consolidate(target.cache);
@@ -140,8 +146,10 @@ export class ArchivedStreams {
           first = Math.min(first, readAtMs);
       return first;
     };
+    const stored = await mapFiles(names, (name) => files.list(path.join(folder, name)));
+    const isFirst = !stored.flat().some((name) => readingFile.test(name));
     const file = path.join(folder, `retention-${id}.json`);
-    return renewExpiry(files, file, { nowMs: this.now, retentionMs, findFirstReading });
+    return renewExpiry(files, file, { nowMs: this.now, retentionMs, findFirstReading, isFirst });
   }
 
   /** Waits for a throttled retention period only if the last known one could give another result. */

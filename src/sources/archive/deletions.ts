@@ -8,7 +8,7 @@ import { isEndMarker } from '../model/storedEvents';
 import { allTime, endOfTimeMs } from '../model/timeRange';
 import type { ArchivedStream } from './eventArchive';
 import type { Expiry } from './expiry';
-import { recordLapses } from './lapses';
+import { recordLapses } from '../fetch/lapses';
 import { findLoss } from './losses';
 
 export interface Deletion {

@@ -1,9 +1,6 @@
 /** Follows a log group's retention from reading to reading, to know which events have expired. */
 import * as path from 'node:path';
 import { type CacheFiles, ifMissing, readWholeText } from '../cache/cacheFiles';
-import { HumanError } from '../humanError';
-import { type KnownStream, surelyKeptFromMs } from '../model/logGroup';
-import { type LogSource, readFirstPage } from '../model/logSource';
 import { endOfTimeMs } from '../model/timeRange';
 
 /** What the latest reading of a log group knew. Times are Unix ms. */
@@ -22,19 +19,22 @@ interface Reading extends Pick<Expiry, 'retentionMs'> {
   readonly nowMs: number;
   /** Finds when the log group was first read, for a cache that has not stored its expiry. */
   readonly findFirstReading: () => Promise<number>;
+  /** Whether no earlier run has stored anything, so that this is the first reading. */
+  readonly isFirst: boolean;
 }
 
 /** Judges the time since the previous reading by the shorter of the two retention periods, and stores the result. */
 export async function renewExpiry(
   files: CacheFiles,
   file: string,
-  { nowMs, retentionMs, findFirstReading }: Reading,
+  { nowMs, retentionMs, findFirstReading, isFirst }: Reading,
 ): Promise<Expiry> {
   const previous = parseExpiry(await readWholeText(files, file).catch(ifMissing('')));
   const shorterMs = Math.min(retentionMs ?? Infinity, previous?.retentionMs ?? Infinity);
-  const firstKept =
-    previous?.firstKept ?? Math.min(nowMs, await findFirstReading()) - (retentionMs ?? 0);
   const expiredBefore = Math.max(previous?.expiredBefore ?? 0, Math.floor(nowMs - shorterMs));
+  const firstKept = isFirst
+    ? Math.max(expiredBefore, nowMs - (retentionMs ?? 0))
+    : (previous?.firstKept ?? Math.min(nowMs, await findFirstReading()) - (retentionMs ?? 0));
   const lastKnownMs = retentionMs ?? previous?.lastKnownMs;
   const expiry = {
     firstKept: Math.max(0, Math.floor(firstKept)),
@@ -63,30 +63,4 @@ function parseExpiry(text: string): Expiry | undefined {
   } catch {
     return undefined;
   }
-}
-
-/**
- * Stands in for a retention period that cannot be read: what is older than every event that the service still returns
- * counts as expired. Returns 0 if no stream can be read.
- * @param unreadFromMs the search ends at an event before this time, since then nothing has lapsed
- */
-export async function findOldestKept(
-  source: LogSource,
-  streams: readonly KnownStream[],
-  { nowMs, unreadFromMs }: { readonly nowMs: number; readonly unreadFromMs: number },
-  signal: AbortSignal | undefined,
-): Promise<number> {
-  let oldest = Math.floor(surelyKeptFromMs(nowMs));
-  let failures = 0;
-  for (const stream of streams) {
-    if (oldest <= unreadFromMs) break;
-    const options = { direction: 'newer', range: { from: 0, to: oldest }, pageEvents: 1 } as const;
-    try {
-      oldest = (await readFirstPage(source, stream, signal, options))[0]?.timestamp ?? oldest;
-    } catch (error) {
-      if (!(error instanceof HumanError)) throw error;
-      failures++;
-    }
-  }
-  return failures > 0 && failures === streams.length ? 0 : oldest;
 }

@@ -10,7 +10,7 @@ import { type Cluster, clusterFromLogGroup } from '../model/logGroup';
 import { allTime, subtractRanges } from '../model/timeRange';
 import { ArchiveReport } from './archiveReport';
 import { type ArchivedStream, EventArchive, readArchivedLabel } from './eventArchive';
-import { findUnreadTimes, lastReadingMs } from './lapses';
+import { findUnreadTimes, lastReadingMs } from '../fetch/lapses';
 import { createOverlayFiles } from './overlayFiles';
 
 /** The cached streams of one log group. The other members are set before the first event is yielded. */

@@ -28,6 +28,10 @@ export const inUseMs = 600_000;
 export class CacheDirectory<Options extends DirectoryOptions = DirectoryOptions> {
   constructor(protected readonly options: Options) {}
 
+  get files(): CacheFiles {
+    return this.options.files;
+  }
+
   /** Opens a stream's folder without pinning or changing it. */
   async peek(name: string): Promise<StreamCache> {
     const cache = this.createStreamCache(name);

@@ -14,7 +14,7 @@ export interface StreamLabel {
   readonly creationTime?: number | undefined;
   /** Hashes of the connection settings used for this stream, to find it when it cannot be listed. */
   readonly aliases: readonly string[];
-  /** What releases up to 0.5.0 recorded: see `archive/lapses.ts`. Unix ms. */
+  /** What releases up to 0.5.0 recorded: see `fetch/lapses.ts`. Unix ms. */
   readonly lapses: readonly MsRange[];
 }
 

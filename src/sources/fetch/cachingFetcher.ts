@@ -3,12 +3,21 @@ import { getOrAdd } from '../../log/collections/maps';
 import { findVanishedEvents } from '../model/knownEvents';
 import { maxDocumentCharacters, sortStoredEvents } from '../model/storedEvents';
 import { HumanError } from '../humanError';
-import type { KnownStream, StoredEvent } from '../model/logGroup';
+import { type KnownStream, type StoredEvent, surelyKeptFromMs } from '../model/logGroup';
 import type { EventCache } from '../cache/eventCache';
 import { ifMissing, isFileGone, mapFiles } from '../cache/cacheFiles';
 import type { MsRange } from '../../log/time/units';
 import type { CoveredRange } from './gap';
 import type { FetchTarget } from './lanePlan';
+import {
+  findLapses,
+  findUnreadTimes,
+  forgetSilentLapses,
+  type Lapse,
+  recordLapses,
+  shareLapses,
+} from './lapses';
+import { findOldestKept } from './oldestKept';
 import { type RefetchOptions, planRefetch, typicalPageEvents } from './refetchPlan';
 import { type FetchOptions, RangeFetch, type UnreadRange } from './rangeFetch';
 import type { StreamFolders } from './streamFolders';
@@ -46,6 +55,7 @@ export class CachingFetcher {
   private readonly failures = new Map<string, HumanError>();
   private readonly folderNames = new Map<KnownStream, Promise<string>>();
   private eventsRead = 0;
+  private retention: Promise<number | undefined> | undefined;
 
   constructor(
     readonly folders: StreamFolders,
@@ -106,6 +116,7 @@ export class CachingFetcher {
     const fromFirstEvent = { from: events[0]?.timestamp ?? range.to, to: range.to };
     return this.withPinned([stream], fromFirstEvent, async ([target]) => {
       if (target === undefined) return range.from;
+      await this.recordLapses([target]).catch(() => undefined);
       const { cache } = target;
       const earlierMs = (await cache.lastTimeMs(fromFirstEvent.from)) ?? -1;
       const part = { from: Math.max(range.from, earlierMs + 1), to: range.to };
@@ -118,12 +129,51 @@ export class CachingFetcher {
     });
   }
 
+  /** The lapses of a log group's streams. Until a stream is read in full, one may be longer than it turns out to be. */
+  findLapses(streams: readonly KnownStream[]): Promise<readonly Lapse[]> {
+    const { files } = this.options.cache;
+    const revise = async (targets: readonly FetchTarget[]): Promise<void> => {
+      await shareLapses(files, targets);
+      await mapFiles(targets, (one) => forgetSilentLapses(files, one));
+    };
+    return this.withPinned(streams, { from: 0, to: 0 }, async (targets) => {
+      // On a full disk, what is cached must stay readable.
+      await revise(targets).catch(() => undefined);
+      const find = () => mapFiles(targets, (one) => findLapses(files, one));
+      return (await retryAfterEviction(targets, find)).flat();
+    });
+  }
+
+  /** Call it before a segment covers the unread times. Nothing lapses before a stream's first reading. */
+  private async recordLapses(targets: readonly FetchTarget[], signal?: AbortSignal): Promise<void> {
+    const { cache: disk, clock, source } = this.options;
+    const nowMs = clock.nowMs() + (source.clockAhead ?? 0);
+    const unreadFromMs = targets
+      .flatMap(findUnreadTimes)
+      .reduce((least, { from }) => (from > 0 ? Math.min(least, from) : least), Infinity);
+    if (unreadFromMs >= surelyKeptFromMs(nowMs) || signal?.aborted || !source.settings) return;
+    const retentionMs = await (this.retention ??= this.folders.readRetentionMs({ signal }));
+    const streams = targets.map(({ stream }) => stream);
+    const expiredBefore =
+      retentionMs === undefined
+        ? await findOldestKept(source, streams, { nowMs, unreadFromMs }, signal)
+        : Math.floor(nowMs - retentionMs);
+    await mapFiles(targets, (target) => {
+      const firstKept = target.cache
+        .listSegments()
+        .reduce((least, { readAtMs }) => Math.min(least, Math.floor(readAtMs)), Infinity);
+      return recordLapses(disk.files, target, { firstKept, expiredBefore });
+    });
+  }
+
   private async createFetch(
     targets: readonly FetchTarget[],
     { range, again, isThorough, signal }: GroupRequest,
     newest?: number,
   ): Promise<RangeFetch> {
     const { written, failures, options } = this;
+    // Without its marker a lapse is still reported, as a gap. The fetch itself reports a full disk or a cancellation.
+    await this.recordLapses(targets, signal).catch(() => undefined);
     const streams = await retryAfterEviction(targets, () =>
       mapFiles(targets, async ({ stream, cache }): Promise<FetchTarget> => ({
         stream,

@@ -1,8 +1,9 @@
 /**
  * Random nights of a job with `--cache`, which is sometimes skipped or fails, while the retention changes and HSMs are
- * replaced. After each, events that expired uncached get a note, and any other missing event is a finding.
+ * replaced. After each, events that expired uncached are a lapse, and any other missing event is a gap.
  */
 import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { archiveNotes } from '../../../src/answers/input/archiveNotes';
 import { createNodeDisk } from '../../../src/answers/input/disk';
@@ -218,7 +219,7 @@ describe('a log group whose events expire between runs', () => {
         endpoint.store.createGroup(cluster.logGroup);
         model.retain(start.retentionDays);
         for (const place of [0, 1, 0, 1, 0, 0, 1, 0]) model.passDay({ place, does: 'works' });
-        const firstKeptMs = model.expiredBefore;
+        let firstKeptMs = model.expiredBefore;
         let coveredUntil = firstFailsAfter === undefined ? clock.time : firstKeptMs;
         if (firstFailsAfter !== undefined)
           endpoint.faults.add({ kind: 'expiredToken' }, { after: firstFailsAfter });
@@ -227,13 +228,18 @@ describe('a log group whose events expire between runs', () => {
         });
         endpoint.faults.clear();
         noteStreams();
+        const names = readdirSync(folder.path, { recursive: true, encoding: 'utf8' });
+        let hasStored = names.some((name) => name.endsWith('.index'));
         for (const { retentionDays = model.retentionDays, days, tidiesUp } of rounds) {
           const shorterMs = Math.min(retentionDays, model.retentionDays) * dayMs;
           model.retain(retentionDays);
           for (const one of days) model.passDay(one);
           if (tidiesUp) model.tidyUp();
           const lapse = { from: coveredUntil, to: clock.time - shorterMs };
-          if (lapse.from < lapse.to) model.lapses.push(lapse);
+          // A run that stored nothing is not the first run.
+          if (!hasStored) firstKeptMs = model.expiredBefore;
+          else if (lapse.from < lapse.to) model.lapses.push(lapse);
+          hasStored = true;
           coveredUntil = clock.time;
           noteStreams();
           await check(model, folder.path, knownStreams, firstKeptMs);

@@ -84,17 +84,27 @@ describe('a cache whose events have expired in CloudWatch', () => {
     await takePicture(window(), 'outlived-explorer');
   });
 
-  it('names expiry as a cause of the gap between two visits, and still reports the gap', async () => {
-    const startMs = Date.now() - 20 * dayMs;
-    endpoint.store.seed(logGroup, labHsm(1), labEntries(startMs, 10));
+  it('reports the events that expired between two visits as not audited, and not as missing', async () => {
+    const entries = [20.5, 17, 1].flatMap((days, at) =>
+      labEntries(Date.now() - days * dayMs - at * 10_000, 10 * (at + 1)).slice(10 * at),
+    );
+    // The cache dates a visit by the service's clock, so this one is in the past.
+    endpoint.faults.add({ kind: 'clockSkew', milliseconds: -20 * dayMs });
+    endpoint.store.seed(logGroup, labHsm(1), entries.slice(0, 10));
     await explore(/^10 events/);
-    // The ten events in between expire unseen.
-    endpoint.store.seed(logGroup, labHsm(1), labEntries(Date.now() - dayMs, 30).slice(20));
+    endpoint.faults.clear();
+    await window().closeAll();
+    await window().reload();
+    endpoint.store.seed(logGroup, labHsm(1), entries.slice(10));
     applyRetention(endpoint, logGroup, 14);
-    await explore(/^20 events.*expired between two visits count as missing/s);
+    await explore(/^20 events.*They come from the cache/s);
+    await takePicture(window(), 'lapse-events');
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
-    await explorer.findings.getByText('Events that expired in CloudWatch between two').waitFor();
-    assert.match(await explorer.findings.innerText(), /High\s+10 events are missing/);
+    await explorer.findings.getByText('A pause between two readings').waitFor();
+    const text = await explorer.findings.innerText();
+    assert.match(text, /High\s+The log of .* events expired before they were cached/);
+    assert.match(text, /It lacks 10 events from/);
+    assert.doesNotMatch(text, /events are missing/);
     await takePicture(window(), 'lapse-findings');
   });
 });

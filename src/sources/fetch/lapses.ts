@@ -4,13 +4,11 @@
  */
 import * as path from 'node:path';
 import { isEndMarker, rebootCounterOf, sequenceOf } from '../model/storedEvents';
-import type { StoredEvent } from '../model/logGroup';
-import { type CacheFiles, createMarker } from '../cache/cacheFiles';
+import type { KnownStream, StoredEvent } from '../model/logGroup';
+import { type CacheFiles, createMarker, mapFiles } from '../cache/cacheFiles';
 import { settleMs, type StreamCache } from '../cache/streamCache';
 import { allTime, endOfTimeMs, subtractRanges } from '../model/timeRange';
 import type { MsRange } from '../../log/time/units';
-import type { ArchivedStream } from './eventArchive';
-import type { Expiry } from './expiry';
 
 /** A lapse in which a stream has, or may have, events. Unix ms. */
 export interface Lapse extends MsRange {
@@ -21,25 +19,34 @@ export interface Lapse extends MsRange {
   readonly lastSequence?: bigint | undefined;
 }
 
+/** A stream in either cache. Only that of `--cache` has the optional members: see `ArchivedStream`. */
+interface CachedStream {
+  readonly stream: KnownStream;
+  readonly cache: StreamCache;
+  readonly countedBeforeMs?: number;
+  readonly labelledLapses?: readonly MsRange[];
+}
+
 const markerName = /^lapse-(\d{1,15})-(\d{1,15})$/;
 /** 0.6.0 named its marker after the last event before the lapse. */
 const formerMarkerName = /^expired-(\d+)$/;
 
 /** The times that no reading has covered, oldest first. What a tally has counted was read, even if its file is lost. */
-export function findUnreadTimes({ cache, countedBeforeMs }: ArchivedStream): readonly MsRange[] {
+export function findUnreadTimes({ cache, countedBeforeMs = 0 }: CachedStream): readonly MsRange[] {
   const unread = cache.rangesToFetch(allTime, () => 0);
   return unread.flatMap((part) => subtractRanges(part, [{ from: 0, to: countedBeforeMs }]));
 }
 
 /** When a stream was last read, Unix ms. 0 if it never was. */
-export function lastReadingMs(archived: ArchivedStream): number {
+export function lastReadingMs(archived: CachedStream): number {
   return findUnreadTimes(archived).at(-1)?.from ?? 0;
 }
 
+/** Marks the unread times of a stream that have expired. See `Expiry` for the two times. */
 export async function recordLapses(
   files: CacheFiles,
-  archived: ArchivedStream,
-  { firstKept, expiredBefore }: Expiry,
+  archived: CachedStream,
+  { firstKept, expiredBefore }: { readonly firstKept: number; readonly expiredBefore: number },
 ): Promise<void> {
   const { cache, stream } = archived;
   // If a failed first run is repeated at once, the log only begins a little later.
@@ -51,39 +58,80 @@ export async function recordLapses(
     if (from >= to) continue;
     const known = parseMarkers(await files.list(cache.folder)).filter((one) => one.from === from);
     if (known.some((one) => one.to >= to)) continue;
-    await createMarker(files, cache.folder, `lapse-${from}-${to}`);
-    for (const one of known) await files.remove(path.join(cache.folder, `lapse-${from}-${one.to}`));
+    await createMarker(files, cache.folder, formatMarker({ from, to }));
+    for (const one of known) await files.remove(path.join(cache.folder, formatMarker(one)));
   }
+}
+
+/**
+ * Gives a stream that was created during a lapse of another the rest of that lapse. The window's cache needs this,
+ * because it may lack a stream for other reasons too, and so marks no time before a stream's first reading.
+ */
+export async function shareLapses(
+  files: CacheFiles,
+  streams: readonly CachedStream[],
+): Promise<void> {
+  const markers = await mapFiles(streams, async ({ cache }) =>
+    parseMarkers(await files.list(cache.folder)),
+  );
+  const all = markers.flat();
+  for (const [at, { stream, cache }] of streams.entries()) {
+    const created = stream.creationTime ?? NaN;
+    const lapse = all.find(({ from, to }) => from < created && created < to);
+    if (lapse !== undefined && markers[at]?.some(({ from }) => from === created) === false)
+      await createMarker(files, cache.folder, formatMarker({ from: created, to: lapse.to }));
+  }
+}
+
+/**
+ * Removes the lapses that began after the last event in the list of streams. That list can lag, but a lapse is at least
+ * a day old. Call it after the fetch, so that a later event can still refute the list.
+ */
+export async function forgetSilentLapses(
+  files: CacheFiles,
+  { stream, cache }: CachedStream,
+): Promise<void> {
+  const { lastIngestionTime = Infinity, lastEventTime = 0 } = stream;
+  const listedEnd = Math.max(lastIngestionTime, lastEventTime);
+  for (const marker of parseMarkers(await files.list(cache.folder)))
+    if (listedEnd < marker.from && ((await cache.lastTimeMs(endOfTimeMs)) ?? 0) <= listedEnd)
+      await files.remove(path.join(cache.folder, formatMarker(marker)));
 }
 
 /** Returns the recorded lapses of a stream, except those in which it provably had no events. */
 export async function findLapses(
   files: CacheFiles,
-  { stream: { name: stream }, cache, labelledLapses }: ArchivedStream,
+  { stream: { name: stream }, cache, labelledLapses = [] }: CachedStream,
 ): Promise<readonly Lapse[]> {
   const names = await files.list(cache.folder);
-  /** By the last event before them, because one gap can hold several lapses. */
-  const lapses = new Map<number | undefined, Lapse>();
+  /** The lapses of earlier releases fill a gap, and are found by the event before it. */
+  const former = new Map<number | undefined, Lapse>();
   const marked = names.flatMap((name) => formerMarkerName.exec(name)?.[1] ?? []).map(Number);
   for (const time of [...labelledLapses.map(({ from }) => from), ...marked]) {
     const { last, next } = await findEventsAround(cache, time + 1);
     const gap = findGap(last, next);
-    if (gap !== undefined) lapses.set(gap.from, { stream, ...gap, gap });
+    if (gap !== undefined) former.set(gap.from, { stream, ...gap, gap });
   }
+  const lapses = [...former.values()];
   for (const { from, to } of parseMarkers(names)) {
     const { last, next } = await findEventsAround(cache, from);
     if (last === undefined ? isFirstEvent(next, from) : isComplete(last, next)) continue;
+    if (former.has(last?.timestamp)) continue;
     const gap = findGap(last, next);
-    const earlier = lapses.get(last?.timestamp)?.from ?? from;
-    lapses.set(last?.timestamp, {
+    lapses.push({
       stream,
-      from: earlier,
-      to,
+      from,
+      // CloudWatch may still have had an event that was due to expire, and then it had all later ones.
+      to: Math.min(to, next?.timestamp ?? to),
       lastSequence: last && sequenceOf(last),
       ...(gap && { gap }),
     });
   }
-  return [...lapses.values()];
+  return lapses.filter(({ from, to }) => from < to);
+}
+
+function formatMarker({ from, to }: MsRange): string {
+  return `lapse-${from}-${to}`;
 }
 
 /** Oldest first. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { dayMs } from '../../../../src/log/time/units';
-import { findOldestKept } from '../../../../src/sources/archive/expiry';
+import { findOldestKept } from '../../../../src/sources/fetch/oldestKept';
 import { HumanError } from '../../../../src/sources/humanError';
-import { MemorySource } from '../fetch/memorySource';
-import { stream } from '../fetch/scratchCache';
+import { MemorySource } from './memorySource';
+import { stream } from './scratchCache';
 
 const nowMs = Date.UTC(2026, 2, 12);
 const oldestMs = nowMs - 9 * dayMs;
