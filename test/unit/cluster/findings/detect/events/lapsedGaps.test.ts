@@ -170,6 +170,22 @@ describe('events that expired before they were cached', () => {
     assert.match(sentences('routine-stopped', audit(script, 'b', [lapse])).join(), /^app stopped/);
   });
 
+  it('may have created a key that looks old, whose export is still reported', () => {
+    const work = (day: number, key: number, ...commands: readonly string[]) =>
+      ['LOGIN batch', ...commands.map((one) => `${one} ${key}`)].map(
+        (event, at) => `${day * daySeconds + at} a ${1000 + (key % 1000)}.1 ${event}`,
+      );
+    const routine = Array.from({ length: 20 }, (_, at) =>
+      work(at / 2, 262_200 + at, 'GENERATE_KEY', 'WRAP_KEY'),
+    );
+    const script = [...withRestart('a', lapse), ...routine, work(17, 262_100, 'WRAP_KEY')];
+    const found = findingsOf('key-exported', audit(script, 'a', [lapse])).find(({ sentence }) =>
+      sentence.includes('262100'),
+    );
+    assert.equal(found?.level, 'high');
+    assert.match(found.why, /old, unless its creation is among the expired events\./);
+  });
+
   it('may have created a deleted user again', () => {
     const script = [
       ...withRestart('a', lapse),
