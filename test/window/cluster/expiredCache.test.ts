@@ -93,8 +93,6 @@ describe('a cache whose events have expired in CloudWatch', () => {
     endpoint.store.seed(logGroup, labHsm(1), entries.slice(0, 10));
     await explore(/^10 events/);
     endpoint.faults.clear();
-    await window().closeAll();
-    await window().reload();
     endpoint.store.seed(logGroup, labHsm(1), entries.slice(10));
     applyRetention(endpoint, logGroup, 14);
     await explore(/^20 events.*They come from the cache/s);

@@ -27,14 +27,17 @@ export function findSeriesEdges(
   };
 }
 
-/** Only failures and states last. A command happened when its event says so. */
+/** Only failures and states last. A command happened when its event says so, and the times of a lapse are known. */
 export function findIncidentEdges(
   findings: readonly DescribedFinding[],
   context: AuditContext,
 ): UnreadEdges {
   const lasting = context.facts.unread.isEmpty
     ? []
-    : findings.filter(({ plain, isState }) => isState || plain.question === 'failing');
+    : findings.filter(
+        ({ plain, isState }) =>
+          plain.fault !== 'expired-unseen' && (isState || plain.question === 'failing'),
+      );
   if (lasting.length === 0) return { mayBeOlder: false, mayBeLonger: false };
   const rows = lasting.flatMap(({ plain }) => [...(plain.evidence ?? []), ...plain.rows]);
   const all = [...findings, ...rows].sort(byTime);

@@ -66,6 +66,7 @@ describe('events that expired before they were cached', () => {
       ],
     );
     assert.equal(decideGate(verdict, 'high'), 'fail');
+    assert.deepEqual(verdict.incidents[0]?.unreadEdges, { mayBeOlder: false, mayBeLonger: false });
   });
 
   it('are not counted across a restart', () => {
