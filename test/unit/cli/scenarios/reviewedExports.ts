@@ -1,7 +1,6 @@
 import { scriptedTexts, scriptStartUsecs } from '../../../fixtures/cluster/scriptedLog';
-import type { Content } from '../fakeIo';
 
-export type Files = Readonly<Record<string, Content>>;
+export type Files = Readonly<Record<string, string>>;
 
 /** In seconds. */
 export const [minute, hour, day] = [60, 3600, 86_400];
