@@ -30,7 +30,7 @@ describe('a reviewed job that goes on', () => {
     await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
     const card = explorer.findings.locator('.incident');
     await card.getByText('If it is a new job').waitFor();
-    assert.match(await card.innerText(), /117 more commands[^]*"rule":"key-exported"/);
+    assert.match(await card.innerText(), /117 more commands[^]*"rule": "key-exported"/);
     await takePicture(window(), 'job-dark');
     for (const [theme, name] of [
       ['Light Modern', 'light'],

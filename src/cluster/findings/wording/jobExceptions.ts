@@ -1,7 +1,7 @@
 /** A job that works all the time reopens every review until it is routine, so its incident names an exception. */
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
-import { jsonString } from '../../../log/export/jsonText';
+import { indentedJson } from '../../../log/export/jsonText';
 import { formatUtcDay } from '../../../log/time/moments';
 import { dayUsecs } from '../../../log/time/units';
 import { formatLength } from '../../phrases';
@@ -50,7 +50,9 @@ export function describeJobExceptions(
     if (!('by' in where || 'key' in where)) return [];
     const since = formatUtcDay(startUsecsOf(rows));
     const until = formatUtcDay(endUsecsOf(rows) + exceptionDays * dayUsecs);
-    return jsonString({ rule: job[0].rule, where, reason: l10n.t('Planned'), since, until });
+    const exception = { rule: job[0].rule, where, reason: l10n.t('Planned'), since, until };
+    // One line, with spaces at which a terminal can wrap it.
+    return indentedJson(exception).replace(/\n */g, ' ');
   });
   if (exceptions.length === 0) return '';
   return l10n.t(
