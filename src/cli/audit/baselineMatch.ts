@@ -1,13 +1,16 @@
 /** Finds what a baseline says about each open finding of a verdict. */
 import { isOpen } from '../../cluster/findings/detect/finding';
-import { countCovered } from '../../cluster/findings/incidents/coverage';
+import { countCovered, uncutRowsOf } from '../../cluster/findings/incidents/coverage';
 import {
   findExpiredEntry,
   type BaselineEntry,
 } from '../../cluster/findings/incidents/baselineEntries';
 import { distinct } from '../../cluster/series';
 import type { Verdict } from '../../cluster/findings/verdict';
-import type { DescribedFinding } from '../../cluster/findings/wording/describedFinding';
+import {
+  type DescribedFinding,
+  identityOfAlias,
+} from '../../cluster/findings/wording/describedFinding';
 import { groupBy } from '../../log/collections/maps';
 import { fingerprinter } from '../sarif/sarifLog';
 import { createJudgedTest } from './judgedEvents';
@@ -62,7 +65,7 @@ export function createEntryFinder(
   verdict: Verdict,
   reports: readonly FindingReport[],
 ): EntryFinder {
-  const findSame = createResultFinder(baseline, reports);
+  const findSame = createResultFinder(baseline, verdict, reports);
   const byRule = groupBy([...baseline.results.values()], ({ rule }) => rule);
   const wasJudged = createJudgedTest(verdict, baseline.judged, baseline.endUsecs);
   const byId = new Map(verdict.incidents.map((incident) => [incident.id, incident]));
@@ -84,6 +87,7 @@ export function createEntryFinder(
 /** Returns a function that finds the baseline's result for the same finding, even if its fingerprint has changed. */
 function createResultFinder(
   { results, endUsecs }: EarlierAudit,
+  { facts }: Verdict,
   reports: readonly FindingReport[],
 ): EntryFinder {
   const claimed = new Set(reports.map(({ fingerprint }) => fingerprint));
@@ -98,9 +102,13 @@ function createResultFinder(
       claimed.has(print) || one.incident === undefined ? [] : endsOf(one).map((end) => [end, one]),
     ),
   );
-  return ({ finding: { otherIdentities, isState, rule }, fingerprint, reported }) => {
-    // Another rule may have reported the same commands.
-    const prints = [fingerprint, ...otherIdentities.map((one) => fingerprinter()(one))];
+  return ({ finding: { otherIdentities, isState, rule, plain }, fingerprint, reported }) => {
+    if (results.has(fingerprint)) return results.get(fingerprint);
+    // Another rule may have reported the same commands, or the same rule their copies on another HSM.
+    const ofCopies = facts.events
+      .listCopyTimes(uncutRowsOf(plain)[0])
+      .map((timeUsecs) => identityOfAlias({ rule: rule.id, timeUsecs }));
+    const prints = [...otherIdentities, ...ofCopies].map((one) => fingerprinter()(one));
     const ends = isState || rule.method === undefined ? [] : endsOf(reported);
     return distinct([
       ...prints.map((one) => results.get(one)),

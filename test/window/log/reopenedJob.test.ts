@@ -43,8 +43,9 @@ describe('a reviewed job that goes on', () => {
     }
     await window().page.setViewportSize({ width: 760, height: 800 });
     await takePicture(window(), 'job-narrow');
+    type Box = Record<'scrollWidth' | 'clientWidth', number>;
     assert.ok(
-      await card.evaluate((one) => one.scrollWidth <= one.clientWidth),
+      await card.evaluate((one: Box) => one.scrollWidth <= one.clientWidth),
       'it is not cut off',
     );
   });

@@ -1,5 +1,6 @@
 import { orderByTime } from '../../../log/ordering/orderByTime';
 import type { ReplayCommand } from '../../../log/reference/opcode';
+import { partitionPoint } from '../../../log/collections/binarySearch';
 import type { Steps } from '../../../log/collections/slices';
 import { concatArrays } from '../../../log/collections/typedArrays';
 import type { ClusterRecord } from '../../record/clusterRecord';
@@ -10,12 +11,21 @@ import type { EventListName } from '../../record/tables/eventLists';
 import { eachInSteps } from '../../series';
 
 const rowsPerStep = 8192;
+/** How many later commands of the same opcode are searched for copies. */
+const maxCopyDistance = 256;
 
 /** Events in time order, without their copies on other HSMs. */
 interface TimedEvents {
   readonly refs: EventRefs;
   /** Unix µs. */
   readonly times: Float64Array;
+}
+
+/** A successful command or, without an opcode, a login. */
+interface TimedCommand {
+  readonly event?: EventRef | undefined;
+  readonly timeUsecs: number;
+  readonly opcode?: string;
 }
 
 /** The commands of a record up to the end of the audited period, by opcode and outcome. */
@@ -45,6 +55,21 @@ export class AuditedEvents {
   /** The events of one list, with their copies, and only roughly in time order. */
   withCopies(name: EventListName): EventRefs {
     return this.lists.get(name) ?? (new Float64Array() as EventRefs);
+  }
+
+  /**
+   * When other HSMs logged a successful command, Unix µs. An earlier audit took one of those for its time, if the
+   * first HSM's event had not arrived yet.
+   */
+  listCopyTimes(row: TimedCommand | undefined): readonly number[] {
+    const { record } = this;
+    if (row?.event === undefined) return [];
+    const { event: original, timeUsecs: time, opcode = 'CN_LOGIN' } = row;
+    const list = this.withCopies(opcode);
+    const from = partitionPoint(list.length, (at) => record.usecsOf(list[at] ?? noEvent) < time);
+    return [...list.subarray(from, from + maxCopyDistance)]
+      .filter((ref) => record.originalOf(logOf(ref), rowOf(ref)) === original)
+      .map((ref) => record.usecsOf(ref));
   }
 
   /** The opcodes in the logs that mean one of these commands. */

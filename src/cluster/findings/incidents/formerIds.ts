@@ -25,10 +25,12 @@ export function listPossibleIds(
     const parts = isOfRefusals(finding)
       ? context.splitOccasions(rows).slice(0, maxNeighbours)
       : [rows];
+    const { logins } = listInvolved(finding);
     const times = [
       ...parts.map(startUsecsOf),
       ...(finding.aliases ?? []).map(({ timeUsecs }) => timeUsecs),
-      ...itemTimesUsecs(listInvolved(finding).logins.slice(0, maxNeighbours)),
+      ...itemTimesUsecs(logins.slice(0, maxNeighbours)),
+      ...[rows[0], logins[0]].flatMap((one) => context.facts.events.listCopyTimes(one)),
     ];
     if (question === 'more' && activity !== undefined) {
       const start = findingStartUsecs(finding);

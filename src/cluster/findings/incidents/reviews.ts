@@ -130,7 +130,10 @@ function findNews(
   if (news.length > 0) return news;
   const headlinesOf = (some: readonly Finding[]): readonly string[] =>
     distinct(some.slice(0, maxNews).map((one) => one.describe(one.rows).headline));
-  const further = [...findSkipped(reviews, expired, throughUsecs, members), ...(unseen ?? [])];
+  const further = [
+    ...findSkipped(reviews, expired, throughUsecs, members, context),
+    ...(unseen ?? []),
+  ];
   if (further.length > 0) return headlinesOf(further);
   // A review has only the number of its findings, so the new one cannot be singled out.
   return (
@@ -152,6 +155,7 @@ function findSkipped(
   expired: readonly Review[],
   through: number,
   members: readonly Finding[],
+  context: AuditContext,
 ): readonly Finding[] {
   const isIn = (review: Review, one: Finding): boolean => {
     const { incident, covers, through: end = Infinity } = review;
@@ -163,7 +167,10 @@ function findSkipped(
     // only the start of what it saw.
     const hasEnded =
       end === through || (covers && !isOfRefusals(one) ? last : findingStartUsecs(one)) < end;
-    return hasEnded && !(last < incidentIdUsecs(incident));
+    // The review may be named after a later copy of the finding's command.
+    const isEarlier =
+      last < incidentIdUsecs(incident) && !listPossibleIds([one], context).includes(incident);
+    return hasEnded && !isEarlier;
   };
   const serious = members.filter((one) => isSerious(one.level) && !isState(one));
   const seen = new Set(serious.filter((one) => reviews.some((review) => isIn(review, one))));

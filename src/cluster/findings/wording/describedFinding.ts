@@ -15,6 +15,7 @@ import {
   listReasons,
   findingStartUsecs,
   type Finding,
+  type FindingAlias,
   type InvolvedParties,
 } from '../detect/finding';
 import type { Exception, Level, Review, Rule } from '../rules/rule';
@@ -94,9 +95,7 @@ export class DescribedFinding implements IncidentStep {
       const timeUsecs = floorToMs(one.timeUsecs);
       return timeUsecs === one.timeUsecs ? [] : { ...one, timeUsecs };
     });
-    return [...aliases, ...ofRows].map((one) =>
-      JSON.stringify([one.rule, one.timeUsecs, undefined]),
-    );
+    return [...aliases, ...ofRows].map(identityOfAlias);
   }
 
   /** Whom or what it is about, as the conditions of an exception. */
@@ -193,6 +192,11 @@ export class DescribedFinding implements IncidentStep {
   get hsms(): readonly string[] {
     return this.involvement.hsms;
   }
+}
+
+/** The identity of a finding that begins with an event. */
+export function identityOfAlias({ rule, timeUsecs }: FindingAlias): string {
+  return JSON.stringify([rule, timeUsecs, undefined]);
 }
 
 export function buildSubjectWhere({ joins, rule, rows }: Finding, most = maxSubjects): Where {

@@ -111,6 +111,14 @@ describe('a command that is repeated after a review or a baseline', () => {
     });
   }
 
+  it('passes both for a late copy that is older than the command, and so renames the incident', async () => {
+    const logsOf = (...commands: string[]) => logsWith(commands, startSecond - 90 * minute);
+    const before = logsOf(deletion(startSecond, 'a'));
+    const [rules, last] = [await firstReview(['logs'], before), await baselineOf(before)];
+    const after = logsOf(deletion(startSecond, 'a'), deletion(startSecond - 0.3, 'b'));
+    assert.deepEqual(await exitCodes(after, rules, last), [0, 0]);
+  });
+
   it('fails an audit that renews its baseline each time only at powers of two and on a new day @slow', async () => {
     // The 22nd export is the first after midnight.
     const logsOf = (count: number) => logsWith(exportsEvery(40 * minute, count));
