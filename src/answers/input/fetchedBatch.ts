@@ -1,13 +1,14 @@
 import { indexUnwrapped } from '../../log/containers/unwrappedPart';
 import { strayLength, type StrayText } from '../../log/table/logPart';
 import { msToUsecs } from '../../log/time/units';
+import type { AttributedEvent } from '../../sources/fetch/newestEvents';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import type { LogStream } from '../../sources/model/logGroup';
 import { ClientBatch } from './clientBatch';
 import type { ClientLineSplitter } from './clientLineSplitter';
 import { type Batch, EventBatch } from './eventBatch';
 
-export interface PrintedEvent extends StreamEvent {
+export interface PrintedEvent extends AttributedEvent {
   /** The event arrived late, so newer ones may have been printed already. */
   readonly isLate?: boolean;
 }

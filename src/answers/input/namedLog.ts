@@ -34,6 +34,7 @@ export interface NamedLog {
   /** For a stream that is fetched in parts: the times that it lacks. */
   readonly unread?: readonly UsecsRange[];
   readonly expired?: RecordLog['expired'];
+  readonly isExcerpt?: RecordLog['isExcerpt'];
   /** For a log group that was read without a failure: the streams that were read whole, and had nothing. */
   readonly emptyStreams?: readonly KnownStream[] | undefined;
   /** For a log stream without events: when each day with entries begins, Unix µs. */
@@ -133,6 +134,7 @@ export function toRecordLog(log: NamedLog, number: number): RecordLog {
     cluster,
     nowUsecs: msToUsecs(Math.max(Date.now(), log.readAtMs ?? 0) + dayMs),
     formerOf: log.locationOf ? (row) => log.locationOf?.(row).former : log.log.formerOf,
+    ...(log.isExcerpt && { isExcerpt: true }),
     ...(log.expired && { expired: log.expired }),
   };
 }

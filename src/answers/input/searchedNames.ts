@@ -9,7 +9,8 @@ export function asksForNames(search: Search): boolean {
   return usesField(search, 'user', 'by', 'word');
 }
 
-function buildNameTests({ terms }: Search): readonly TextTest[] {
+/** One test for each term that can match a user name. */
+export function buildNameTests({ terms }: Pick<Search, 'terms'>): readonly TextTest[] {
   return leavesOf(terms).flatMap(({ wanted }) => {
     if (wanted.kind === 'user' || wanted.kind === 'by') return userTest(wanted.values);
     return wanted.kind === 'word' ? fragmentTest(wordValue(wanted.word)) : [];

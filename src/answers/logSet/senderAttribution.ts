@@ -54,6 +54,13 @@ export class SenderAttribution {
     return batch.withWho((row) => this.of(log, first + row));
   }
 
+  /** Adds events to a log that has only some logins and logouts. See `RecordLog.isExcerpt`. */
+  addExcerpt(log: number, batch: EventBatch): void {
+    const known = this.logs[log];
+    if (known !== undefined) this.logs[log] = { ...known, isExcerpt: true };
+    this.attribute(log, batch);
+  }
+
   /** Gives senders to events that follow all that were added, but may still change. It does not add them. */
   preview(log: number, batch: EventBatch): EventBatch {
     const copy = new SenderAttribution([], this.needsEvidence, this.run);

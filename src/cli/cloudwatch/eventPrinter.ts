@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { printableLines } from '../../log/text/printable';
+import { noSender } from '../../log/table/sender';
 import { ClientBatch } from '../../answers/input/clientBatch';
 import { millisecondUsecs, msToUsecs, type UsecsRange } from '../../log/time/units';
 import { type CommandArgs, type CliOption, stringValue } from '../command';
@@ -62,7 +63,12 @@ export class EventPrinter {
     this.format = format === 'raw' ? undefined : chooseOutputFormat(format, args, io);
     this.tail = tailCount(args);
     if (this.tail !== undefined) this.heldRaw = new LastChunks(this.tail);
-    this.who = new SenderAttribution(['-'], this.format?.needsEvidence === true, statusRunner(io));
+    this.who = this.createAttribution(['-']);
+  }
+
+  /** Infers as much about senders as the format shows. */
+  createAttribution(names: readonly string[]): SenderAttribution {
+    return new SenderAttribution(names, this.format?.needsEvidence === true, statusRunner(this.io));
   }
 
   /** Whether `--limit` has been reached. */
@@ -157,7 +163,10 @@ export class EventPrinter {
 
   private batch(events: readonly PrintedEvent[], needsWho: boolean): EventBatch {
     const batch = indexFetchedEvents(events);
-    return needsWho ? this.who.attribute(0, batch) : batch;
+    if (!needsWho) return batch;
+    if (events[0]?.senders === undefined) return this.who.attribute(0, batch);
+    const senders = events.flatMap((one) => one.senders ?? []);
+    return batch.withWho((row) => senders[row] ?? noSender);
   }
 
   private async printRaw(events: readonly PrintedEvent[]): Promise<void> {

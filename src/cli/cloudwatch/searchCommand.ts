@@ -25,7 +25,14 @@ import { findAbsenceOfSearch, printAbsence } from '../connection/absenceNote';
 import { suggestDecode, validateOperand } from './operandAdvice';
 import { suggestCoveringSearch } from './pastedDates';
 import { fetchedOptions } from './eventPrinter';
-import { searchWarnings, validateSearch, searchOptions, buildSearchQuery } from './searchOptions';
+import { fetchAndPrint } from './fetchAndPrint';
+import {
+  searchWarnings,
+  validateSearch,
+  searchOptions,
+  buildSearchQuery,
+  findSenderSearch,
+} from './searchOptions';
 import {
   clockSkewNotes,
   printRange,
@@ -72,25 +79,30 @@ export const searchCommand: CliCommand = {
       validatePrintOptions(args)
     );
   },
-  run: (args, io) =>
-    runUntilInterrupted(args, io, ({ signal }) =>
-      searchAndPrint(args, io, signal, defaultLookbackMs),
-    ),
+  run: (args, io) => runUntilInterrupted(args, io, ({ signal }) => run(args, io, signal)),
 };
+
+function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
+  const query = buildSearchQuery(args);
+  const lookbackMs = tailCount(args) === undefined ? defaultLookbackMs : Infinity;
+  // Only CloudWatch can apply a filter pattern.
+  return findSenderSearch(query) === undefined || query.pattern !== undefined
+    ? searchAndPrint(args, io, signal, lookbackMs)
+    : fetchAndPrint(args, io, signal, lookbackMs);
+}
 
 /**
  * Searches CloudWatch and prints the matches.
- * @param usualLookbackMs how far back to search without `--since` and `--tail`
+ * @param lookbackMs how far back to search without `--since`
  */
 export async function searchAndPrint(
   args: CommandArgs,
   io: Io,
   signal: AbortSignal,
-  usualLookbackMs: number,
+  lookbackMs: number,
 ): Promise<CommandResult> {
   const now = systemClock.nowMs();
   const count = tailCount(args);
-  const lookbackMs = count === undefined ? usualLookbackMs : Infinity;
   const request = await resolveEventRequest(args, io, now, signal, {
     sinceMs: Math.max(0, now - lookbackMs),
   });

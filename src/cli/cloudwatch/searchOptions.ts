@@ -2,7 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../log/event/category';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { allTimes } from '../../log/search/searchTimes';
-import { searchesForUser } from '../../log/search/search';
+import { type Search, searchesForUser, usesField } from '../../log/search/search';
+import { findsOnlyLogins } from '../../log/cloudwatchSearch/searchCommands';
 import {
   maxFilterPatternLength,
   buildFilterPattern,
@@ -45,7 +46,7 @@ export const filterOptions: Readonly<Record<string, CliOption>> = {
   },
   user: {
     value: 'NAME',
-    about: () => l10n.t('only events with this user name, or about this user'),
+    about: () => l10n.t('only events done by or to this user'),
     multiple: true,
   },
   key: {
@@ -122,31 +123,40 @@ export function buildSearchQuery(args: CommandArgs): SearchQuery {
   };
 }
 
+/** The terms of the options and of `--where`, if the result depends on who sent a command. A login names its sender itself. */
+export function findSenderSearch({
+  filter,
+  where,
+}: SearchQuery): Pick<Search, 'terms'> | undefined {
+  const terms = [...(filter?.terms ?? []), ...(where?.terms ?? [])];
+  return usesField({ terms }, 'by', 'user') && !findsOnlyLogins(terms) ? { terms } : undefined;
+}
+
 /**
  * Notes about a search: unknown opcodes, doubtful terms, and how much CloudWatch can filter.
- * @param isDiagnosed whether its terms will be tested on the events, which says more
+ * @param readsAll whether every event is read. Its terms are then tested on the events, which says more
  */
-export function searchWarnings(args: CommandArgs, { isDiagnosed = false } = {}): readonly string[] {
+export function searchWarnings(args: CommandArgs, { readsAll = false } = {}): readonly string[] {
   const opcodes = stringValues(args, 'opcode').flatMap(
     (word) => unknownOpcodeMessage(normaliseOpcode(word)) ?? [],
   );
   const query = buildSearchQuery(args);
   const { where } = query;
   const notes = [...opcodes, ...clientLogNotes(args, query)];
+  const bySender = findSenderSearch(query);
+  if (!readsAll && bySender !== undefined && searchesForUser(bySender))
+    notes.push(
+      l10n.t(
+        'Only events that name the user are found. “cloudhsm-logs fetch” also finds the other commands that they sent.',
+      ),
+    );
   if (where === undefined) return notes;
-  const pattern = buildFilterPattern(query);
-  const diagnosis = isDiagnosed ? '' : formatWhereDiagnosis(diagnoseWithoutEvents(where));
+  const pattern = readsAll ? '' : buildFilterPattern(query);
+  const diagnosis = readsAll ? '' : formatWhereDiagnosis(diagnoseWithoutEvents(where));
   return [
     ...notes,
     ...where.faults.map(formatWhereFault),
     ...(diagnosis === '' ? [] : [diagnosis]),
-    ...(searchesForUser(where)
-      ? [
-          l10n.t(
-            'Only events that name the user are found. To find the other commands they sent, run “cloudhsm-logs decode” on the whole log.',
-          ),
-        ]
-      : []),
     pattern === ''
       ? l10n.t('CloudWatch cannot filter this search, so all events in the time range are read.')
       : l10n.t(

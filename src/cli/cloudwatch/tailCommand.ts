@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { usesField } from '../../log/search/search';
 import { minuteMs } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import { liveCost, liveForOneSession } from '../../sources/tail/livePolicy';
@@ -19,7 +20,13 @@ import { connectionOptions } from '../connection/connectionOptions';
 import { findAbsenceOfSearch, printAbsence } from '../connection/absenceNote';
 import { validateOperand } from './operandAdvice';
 import { fetchedOptions } from './eventPrinter';
-import { searchWarnings, buildSearchQuery, validateFilters, filterOptions } from './searchOptions';
+import {
+  searchWarnings,
+  buildSearchQuery,
+  findSenderSearch,
+  validateFilters,
+  filterOptions,
+} from './searchOptions';
 import {
   printRange,
   sinceOption,
@@ -63,10 +70,19 @@ export const tailCommand: CliCommand = {
   validate: (args) =>
     validateOperand('tail', args) ??
     validateFilters(args) ??
+    validateNoSender(args) ??
     validateTimeRange(args) ??
     validatePrintOptions(args),
   run: (args, io) => runUntilInterrupted(args, io, ({ signal }) => run(args, io, signal)),
 };
+
+function validateNoSender(args: CommandArgs): string | undefined {
+  const search = findSenderSearch(buildSearchQuery(args));
+  if (search === undefined || !usesField(search, 'by')) return undefined;
+  return l10n.t(
+    'by: needs earlier logins, which “tail” does not read. Use “fetch” with --since, or user: for the events that name the user',
+  );
+}
 
 async function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
   printNote(io, ...searchWarnings(args));

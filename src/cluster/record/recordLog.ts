@@ -21,6 +21,8 @@ export interface RecordLog {
   readonly repeats?: ReadonlySet<number> | undefined;
   /** Whether it was fetched as the stream of that name, so that no other log holds its events. */
   readonly isFetched?: boolean;
+  /** Whether it has only the last login or logout of some connections. The gaps after those hide no login. */
+  readonly isExcerpt?: boolean | undefined;
   readonly cluster?: string | undefined;
   /** An event's HSM, if the table lacks it. The replay sets it where it can tell: see `UnnamedHsms`. */
   readonly streamOf?: ((row: number) => string | undefined) | undefined;

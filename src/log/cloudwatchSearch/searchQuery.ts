@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { partitionPoint } from '../collections/binarySearch';
 import type { Outcome } from '../event/outcome';
 import { userKey } from '../table/sender';
 import { findMatchingRows } from '../search/matchingRows';
@@ -152,12 +153,14 @@ export function patternTerm(value: string): string | undefined {
  * Applies the exact query to the events that passed its filter pattern.
  * @param messageOf returns an event's full text
  * @param streamOf returns its log stream
+ * @param senderOf returns who sent one of the audit events in it; by default, only printed names count
  */
 export function filterByQuery<Message>(
   query: SearchQuery,
   events: readonly Message[],
   messageOf: (event: Message) => string,
   streamOf?: (event: Message) => string,
+  senderOf?: (event: Message, index: number) => string | undefined,
 ): readonly Message[] {
   const { filter, text, where } = query;
   const found =
@@ -176,6 +179,13 @@ export function filterByQuery<Message>(
       const event = found[joined.textIndexOf(row)];
       return event === undefined ? undefined : streamOf?.(event);
     },
+    by:
+      senderOf &&
+      ((row) => {
+        const at = joined.textIndexOf(row);
+        const firstRow = partitionPoint(row, (one) => joined.textIndexOf(one) < at);
+        return found[at] === undefined ? undefined : senderOf(found[at], row - firstRow);
+      }),
   });
   const matched = new Set(rows.map((row) => joined.textIndexOf(row)));
   return found.filter((_, at) => matched.has(at));

@@ -4,10 +4,16 @@
  */
 import { filterByQuery, type SearchQuery } from '../../log/cloudwatchSearch/searchQuery';
 import { LastChunks } from '../../log/collections/lastChunks';
+import type { SenderView } from '../../log/table/sender';
 import { dayMs, type MsRange } from '../../log/time/units';
 import type { StreamEvent } from './streamMerge';
 
-type Entries = readonly StreamEvent[];
+export interface AttributedEvent extends StreamEvent {
+  /** Who sent each audit event in it, if that was inferred. */
+  readonly senders?: readonly SenderView[];
+}
+
+type Entries = readonly AttributedEvent[];
 
 /** The last events that a caller wants. */
 export interface LastEvents {
@@ -87,6 +93,7 @@ export function filterEntries(query: SearchQuery, entries: Entries): Entries {
     entries,
     ({ event }) => event.message,
     ({ stream }) => stream.name,
+    entries[0]?.senders && (({ senders }, at) => senders?.[at]?.name),
   );
 }
 

@@ -1,3 +1,4 @@
+import type { EventRef } from '../recordLog';
 import type { RecordTables } from '../tables/recordTables';
 import type { ReplayBoot, ReplayEvent } from './replayEvent';
 
@@ -28,10 +29,18 @@ export class GapWitnesses {
   /** In the order in which they ended. */
   private readonly gaps: QuietGap[] = [];
 
-  constructor(private readonly tables: RecordTables) {}
+  /** @param isInExcerpt see `RecordLog.isExcerpt` */
+  constructor(
+    private readonly tables: RecordTables,
+    private readonly isInExcerpt: (event: EventRef) => boolean,
+  ) {}
 
   /** Call with the result of `boot.addGap`. */
   addGap(boot: ReplayBoot, index: number): void {
+    if (this.isInExcerpt(boot.previousEvent)) {
+      boot.clearGap(index);
+      return;
+    }
     const { logins } = this.tables;
     const fromUsecs = boot.gapStartUsecs - boot.aheadUsecs;
     if (fromUsecs === -Infinity || logins.isMissingOn(boot)) return;

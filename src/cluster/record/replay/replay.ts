@@ -85,7 +85,10 @@ export class Replay implements EventVisitor {
   /** By `bootId`: the log that the events of a copy count for. */
   private readonly originalLogs = new Map<string, number | undefined>();
   private readonly clocks = new HsmClocks();
-  private readonly gapWitnesses = new GapWitnesses(this.tables);
+  private readonly gapWitnesses = new GapWitnesses(
+    this.tables,
+    (event) => this.logs[logOf(event)]?.isExcerpt === true,
+  );
   private readonly hsmEvents = new HsmEvents(this.tables, this.gapWitnesses);
   private readonly senderEvents = new SenderEvents(this.tables);
   private readonly commandEvents: CommandEvents | undefined;

@@ -130,7 +130,7 @@ describe('the search command', () => {
   });
 
   it('gives the time range if nothing was found', async () => {
-    const { code, stderr } = await search('--user', 'nobody', ...range);
+    const { code, stderr } = await search('--key', '987654321', ...range);
     assert.equal(code, 0);
     assert.ok(stderr.startsWith(`${rangeNote}cloudhsm-logs: Nothing was found.`));
     // The range begins before the log's first event.
@@ -206,16 +206,26 @@ describe('the search command', () => {
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));
   });
 
-  it('warns of commands that do not name their sender only if it searches for a user @slow', async () => {
-    for (const [where, isWarned] of [
-      ['user:app', true],
-      ['-(-by:app OR is:failed)', true],
-      ['-user:app', false],
-      ['-(by:app OR is:failed)', false],
+  it('warns of commands that do not name their sender only if it has a pattern @slow', async () => {
+    for (const [args, isWarned] of [
+      [['--where=user:app'], false],
+      [['--where=user:app', '--pattern=CN_'], true],
+      [['--user=app', '--pattern=CN_'], true],
+      [['--where=-user:app', '--pattern=CN_'], false],
     ] as const) {
-      const { stderr } = await search(`--where=${where}`);
-      assert.equal(stderr.includes('Only events that name the user'), isWarned, where);
+      const { stderr } = await search(...args);
+      assert.equal(stderr.includes('Only events that name the user'), isWarned, args.join(' '));
     }
+  });
+
+  it('lets CloudWatch select a user’s logins, which name their sender', async () => {
+    const { stderr } = await search('--where', 'by:app opcode:CN_LOGIN');
+    assert.match(stderr, /CloudWatch sends the events with "CN_LOGIN" "app"/);
+  });
+
+  it('says how to look further back if a user has no events in the last day', async () => {
+    const { stderr } = await search('--user', 'nobody');
+    assert.match(stderr, /No event matches\.\n.*--since searches further back/);
   });
 
   it('gives the command that covers a pasted date outside the time range @slow', async () => {

@@ -167,6 +167,21 @@ describe('the tail command', () => {
     assert.match(stderr, /Polling every two seconds, including for events up to an hour late/);
   });
 
+  it('refuses by:, which needs earlier logins, and says what to use', () => {
+    const parse = (where: string) =>
+      parseCommandLine(['tail', 'cluster-a', `--where=${where}`], cliCommands);
+    for (const where of ['by:ann', '-who:ann', 'key:7 OR by:ann']) {
+      const parsed = parse(where);
+      assert.match(
+        parsed.kind === 'mistake' ? parsed.message : '',
+        /Use “fetch”.* or user:/,
+        where,
+      );
+    }
+    for (const where of ['user:ann', 'by:ann opcode:CN_LOGIN'])
+      assert.equal(parse(where).kind, 'run', where);
+  });
+
   it('filters failures at the service, so that sampling drops none', async () => {
     const wrong = '163:HSM Error: RET_USER_LOGIN_FAILURE';
     const { lines, stderr } = await runTail(

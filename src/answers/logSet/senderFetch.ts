@@ -1,0 +1,119 @@
+/** Fetches a period with the sender of each event, for a search by sender. CloudWatch cannot select those events. */
+import { deserialize, serialize } from 'node:v8';
+import { groupBy } from '../../log/collections/maps';
+import type { TextTest } from '../../log/text/wildcard';
+import { secondMs, type MsRange } from '../../log/time/units';
+import { systemClock } from '../../sources/clock';
+import {
+  type AttributedEvent,
+  readNewestEvents,
+  type WindowReader,
+} from '../../sources/fetch/newestEvents';
+import { OrderedFetch, type RangeRequest } from '../../sources/fetch/orderedFetch';
+import type { UnreadRange } from '../../sources/fetch/rangeFetch';
+import type { StreamEvent } from '../../sources/fetch/streamMerge';
+import { ScratchFile } from '../../sources/files/scratchFile';
+import { compareEvents } from '../../sources/model/storedEvents';
+import { indexFetchedEvents } from '../input/fetchedBatch';
+import { EarlierLogins, type LoginChange } from './earlierLogins';
+import type { SenderAttribution } from './senderAttribution';
+
+/** Up to this many events between a login and the period are read, to see whether some are missing. They fit in a page. */
+const maxEventsSince = 1000;
+/** The other HSMs log their copies of a login within this time. */
+const copyMarginMs = 2 * secondMs;
+
+/** The numbers of the logs that senders are inferred from. */
+const logs = { logins: 0, beforePeriod: 1, period: 2 } as const;
+
+export interface SenderRequest extends RangeRequest {
+  /** They match the users that the search asks about. */
+  readonly nameTests: readonly TextTest[];
+  readonly createAttribution: (names: readonly string[]) => SenderAttribution;
+}
+
+/** Like `OrderedFetch`, but it reads the whole range first, because later events can reveal who sent earlier ones. */
+export class SenderFetch {
+  unread: readonly UnreadRange[] = [];
+  /** Whether a searched user's login is so old that the events since then were not read. */
+  hasOldLogin = false;
+
+  constructor(private readonly request: SenderRequest) {}
+
+  async *events(): AsyncGenerator<readonly AttributedEvent[], void, undefined> {
+    const { range, last } = this.request;
+    const reader: WindowReader = {
+      sample: () => Promise.resolve(undefined),
+      read: (window) => this.read(window),
+      hasFailed: () => this.unread.length > 0,
+    };
+    yield* last === undefined
+      ? this.read(range)
+      : await readNewestEvents(range, last, reader, systemClock.nowMs());
+  }
+
+  private async *read(range: MsRange): AsyncGenerator<readonly AttributedEvent[], void, undefined> {
+    const who = this.request.createAttribution(Object.keys(logs));
+    const earlier = new EarlierLogins({ ...this.request, range });
+    const held = new ScratchFile();
+    const sizes: number[] = [];
+    try {
+      for await (const entries of this.fetch(range)) {
+        who.attribute(logs.period, indexFetchedEvents(entries));
+        earlier.observe(entries);
+        const bytes = serialize(entries);
+        held.append(bytes);
+        sizes.push(bytes.length);
+      }
+      await this.addHistory(who, await earlier.find(), range.from);
+      this.unread = [...earlier.unread, ...this.unread];
+      let offset = 0;
+      let firstRow = 0;
+      for (const size of sizes) {
+        const bytes = Buffer.alloc(size);
+        offset += held.bytes.fill(bytes, offset);
+        const entries = deserialize(bytes) as readonly StreamEvent[];
+        const batch = who.attribute(logs.period, indexFetchedEvents(entries), firstRow);
+        firstRow += batch.length;
+        const rows = groupBy(
+          Array(batch.length).keys(),
+          (row) => batch.part.locationOf(row).record,
+        );
+        yield entries.map((entry, at) => ({
+          ...entry,
+          senders: rows.get(at)?.flatMap((row) => batch.who?.(row) ?? []) ?? [],
+        }));
+      }
+    } finally {
+      held.close();
+    }
+  }
+
+  /** Adds the logins. After a recent one of a searched user, it adds every event, because a gap could hide another login. */
+  private async addHistory(
+    who: SenderAttribution,
+    changes: readonly LoginChange[],
+    toMs: number,
+  ): Promise<void> {
+    const searched = changes.filter(
+      ({ user }) => user !== undefined && this.request.nameTests.some((isMatch) => isMatch(user)),
+    );
+    const fromMs = searched
+      .filter(({ eventsSince }) => eventsSince <= maxEventsSince)
+      .reduce((least, { entry }) => Math.min(least, entry.event.timestamp - copyMarginMs), toMs);
+    const isOld = ({ entry }: LoginChange): boolean => entry.event.timestamp < fromMs;
+    this.hasOldLogin ||= searched.some(isOld);
+    const old = changes.filter(isOld).map(({ entry }) => entry);
+    old.sort((one, other) => compareEvents(one.event, other.event));
+    who.addExcerpt(logs.logins, indexFetchedEvents(old));
+    if (fromMs === toMs) return;
+    for await (const entries of this.fetch({ from: fromMs, to: toMs }))
+      who.attribute(logs.beforePeriod, indexFetchedEvents(entries));
+  }
+
+  private async *fetch(range: MsRange): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+    const fetched = new OrderedFetch({ ...this.request, range, last: undefined });
+    yield* fetched.events();
+    this.unread = [...fetched.unread, ...this.unread];
+  }
+}

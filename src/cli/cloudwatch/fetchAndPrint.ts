@@ -1,0 +1,118 @@
+import * as l10n from '@vscode/l10n';
+import { bufferUntilRecognised } from '../../answers/input/clientLineSplitter';
+import { buildNameTests } from '../../answers/input/searchedNames';
+import { SenderFetch } from '../../answers/logSet/senderFetch';
+import { systemClock } from '../../sources/clock';
+import { unreadMessages } from '../../sources/fetch/fetchMessages';
+import { filterEntries } from '../../sources/fetch/newestEvents';
+import { OrderedFetch, type RangeRequest } from '../../sources/fetch/orderedFetch';
+import { allTime } from '../../sources/model/timeRange';
+import type { CommandArgs } from '../command';
+import { findAbsence, printAbsence } from '../connection/absenceNote';
+import { listRequestedStreams, retryReporter } from '../connection/connectionOptions';
+import { tailCount } from '../decode/tailOption';
+import { printNote, type Io } from '../io';
+import { clockSkewNotes, printRange } from '../options/timeOption';
+import { formatEventProgress, Progress } from '../terminal/progress';
+import { type CommandResult, resolveEventRequest, warnOfWholeRead } from './eventRequest';
+import { FetchDiagnosis } from './fetchDiagnosis';
+import { suggestCoveringSearch } from './pastedDates';
+import { buildSearchQuery, findSenderSearch, searchWarnings } from './searchOptions';
+
+/**
+ * Fetches every event of the time range, and prints those that match.
+ * @param lookbackMs how far back to read without `--since`
+ */
+export async function fetchAndPrint(
+  args: CommandArgs,
+  io: Io,
+  signal: AbortSignal,
+  lookbackMs = Infinity,
+): Promise<CommandResult> {
+  const now = systemClock.nowMs();
+  const query = buildSearchQuery(args);
+  const bySender = findSenderSearch(query);
+  printNote(io, ...searchWarnings(args, { readsAll: true }));
+  const { source, cluster, range, printer } = await resolveEventRequest(args, io, now, signal, {
+    sinceMs: Math.max(0, now - lookbackMs),
+  });
+  printRange(args, io, range);
+  if (bySender === undefined) warnOfWholeRead(args, io, printer);
+  const progress = new Progress(io, systemClock, formatEventProgress);
+  const streams = await progress.during(() => listRequestedStreams(args, source, cluster, signal));
+  const diagnosis = query.where && new FetchDiagnosis(query.where);
+  const last =
+    printer.needsWho && bySender === undefined ? undefined : printer.lastEvents(cluster, query);
+  const fetching: RangeRequest = {
+    source,
+    streams,
+    range,
+    signal,
+    last: last && {
+      ...last,
+      onRead: (entries) => diagnosis?.observe(entries, filterEntries(query, entries).length),
+    },
+    onRetry: retryReporter(io),
+    onProgress: ({ events, pages, pagesLeft }) =>
+      progress.update(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
+  };
+  const fetched =
+    bySender === undefined
+      ? new OrderedFetch(fetching)
+      : new SenderFetch({
+          ...fetching,
+          nameTests: buildNameTests(bySender),
+          createAttribution: (names) => printer.createAttribution(names),
+        });
+  let firstMs = Infinity;
+  await progress.during(async () => {
+    for await (const events of bufferUntilRecognised(fetched.events())) {
+      firstMs = Math.min(firstMs, events[0]?.event.timestamp ?? Infinity);
+      if (fetched.unread.length > 0) io.requireExitCode?.();
+      const found = filterEntries(query, events);
+      diagnosis?.observe(events, found.length);
+      await printer.print(found);
+      if (printer.isFull) break;
+    }
+  });
+  const { unread } = fetched;
+  await printer.end();
+  const hasStopped = printer.isFull || printer.count >= (tailCount(args) ?? Infinity);
+  const isWhole = unread.length === 0 && !hasStopped;
+  const doubts = diagnosis?.conclude(isWhole, io) ?? '';
+  if (doubts !== '') printNote(io, doubts);
+  const isSearch = (query.where ?? query.filter) !== undefined;
+  if (printer.count === 0 && unread.length === 0 && !(isWhole && doubts !== '')) {
+    const isPart = (args.values.since ?? args.values.until) !== undefined;
+    printNote(io, describeNoEvents(isSearch, isPart));
+    // An empty result for a period or search is valid, so it must replace an earlier output file.
+    if (!isPart && !isSearch) io.markNothingRead?.();
+  }
+  if (printer.count === 0 && lookbackMs < Infinity && args.values.since === undefined)
+    printNote(io, l10n.t('--since searches further back.'));
+  if (fetched instanceof SenderFetch && fetched.hasOldLogin)
+    printNote(
+      io,
+      l10n.t(
+        'A user’s login is much older than the events that were read. The events in between were not checked for a gap, which could hide another login. “cloudhsm-logs decode” checks that.',
+      ),
+    );
+  if (unread.length === 0) {
+    const isPartial = last !== undefined || range.from > allTime.from || range.to < allTime.to;
+    const request = { source, cluster, streams, range, firstMs, isPartial, signal };
+    printAbsence(io, await findAbsence(request));
+  }
+  printNote(io, ...clockSkewNotes(args, source, lookbackMs), ...unreadMessages(unread));
+  const covering = bySender && suggestCoveringSearch(args, range, now);
+  if (covering !== undefined) io.complain(`cloudhsm-logs: ${covering}\n`);
+  return { isWhole: unread.length === 0, hasMatch: printer.count > 0 };
+}
+
+function describeNoEvents(isSearch: boolean, isPart: boolean): string {
+  if (isSearch) return l10n.t('No event matches.');
+  return isPart
+    ? l10n.t(
+        'There are no events in this time range. “cloudhsm-logs streams” shows when each HSM last wrote.',
+      )
+    : l10n.t('There are no events.');
+}

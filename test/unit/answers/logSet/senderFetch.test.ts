@@ -1,0 +1,157 @@
+import assert from 'node:assert/strict';
+import type { Endpoint } from '../../../endpoint/server';
+import { applications, randomCluster } from '../../../fixtures/cluster/randomCluster';
+import { scriptedTexts, scriptStartUsecs } from '../../../fixtures/cluster/scriptedLog';
+import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
+
+const logGroup = '/aws/cloudhsm/cluster-a';
+const toIso = (usecs: number): string => new Date(usecs / 1000).toISOString();
+/** The period begins at second 9000 of a script. */
+const period = ['--since', toIso(scriptStartUsecs + 9000e6)];
+
+describe('a search by sender in CloudWatch', () => {
+  let endpoint: Endpoint;
+  const { run, seed } = useGroupEndpoint(logGroup, (one) => (endpoint = one));
+
+  function seedScript(...lines: readonly string[]): void {
+    for (const [name, text] of scriptedTexts(lines)) {
+      const events = text.split(/(?<=\n)\n/).filter((one) => one !== '');
+      const timeMs = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
+      endpoint.store.seed(
+        logGroup,
+        name,
+        events.map((message) => ({ timestamp: timeMs(message), message })),
+      );
+    }
+  }
+
+  /** Each match as its time, HSM and sender. */
+  async function find(command: string, ...args: readonly string[]) {
+    const { code, stdout, stderr } = await run([command, ...args, '--format', 'ndjson', '--who']);
+    const events = stdout.split('\n').filter((line) => line !== '');
+    const rows = events.map((line) => {
+      const { time, stream, by } = JSON.parse(line) as Record<string, { name?: string } | null>;
+      return JSON.stringify([time, stream, by?.name]);
+    });
+    return { code, stderr, rows: rows.sort() };
+  }
+
+  /** @returns the number of matches */
+  async function compareWithDecode(command: string, ...args: readonly string[]): Promise<number> {
+    const { code, rows, stderr } = await find(command, ...args);
+    assert.equal(code, 0, stderr);
+    assert.deepEqual(rows, (await find('decode', ...args)).rows, args.join(' '));
+    return rows.length;
+  }
+
+  const exports = (connection: number, first: number, count: number): string[] =>
+    Array.from({ length: count }, (_, at) => `${first + at} a ${connection}.1 WRAP_KEY 7`);
+
+  for (const [where, count] of [
+    ['by:alice', 2],
+    ['user:ALI*', 3],
+    ['-by:alice', 2],
+    ['by:bob OR key:9', 2],
+  ] as const) {
+    it(`finds what decode finds for ${where}, although the logins precede the period`, async () => {
+      seedScript(
+        ...[
+          '0 a 1.1 LOGIN Alice',
+          '1 a 2.1 LOGIN bob',
+          '2 a 7.1 LOGIN admin',
+          ...exports(2, 3, 40),
+        ],
+        ...['9001 a 1.2 WRAP_KEY 8', '9002 a 2.1 WRAP_KEY 8', '9003 a 1.5000 WRAP_KEY 9'],
+        '9004 a 7.1 CHANGE_PSWD Alice',
+      );
+      for (const command of ['fetch', 'search'])
+        assert.equal(await compareWithDecode(command, `--where=${where}`, ...period), count);
+    });
+  }
+
+  for (const [between, count, events] of [
+    ['nothing', 1, []],
+    ['a failed login', 1, ['5 a 1.1 LOGIN bob !163']],
+    ['a logout', 0, ['5 a 1.1 LOGOUT alice']],
+    ['another login', 0, ['5 a 1.1 LOGIN bob']],
+    ['a gap', 0, ['5 a 1.1 -', '6 a 2.1 LOGIN bob']],
+  ] as const) {
+    it(`agrees with decode if ${between} lies between the login and the period`, async () => {
+      seedScript('0 a 1.1 LOGIN alice', ...events, '9001 a 1.1 WRAP_KEY 8');
+      assert.equal(await compareWithDecode('fetch', '--where', 'by:alice', ...period), count);
+    });
+  }
+
+  it('does not read the events since an old login, and says so', async () => {
+    seedScript('0 a 1.1 LOGIN alice', ...exports(1, 1, 1100), '9001 a 1.1 WRAP_KEY 8');
+    const { rows, stderr } = await find('search', '--user', 'alice', ...period);
+    assert.equal(rows.length, 1);
+    assert.match(stderr, /The events in between were not checked for a gap/);
+    for (const { operation, input: body } of endpoint.requests) {
+      const input = body as Record<string, unknown>;
+      if (operation === 'FilterLogEvents') assert.equal(input.filterPattern, '"0xa00" "User Name"');
+      if (operation === 'GetLogEvents')
+        assert.ok(Number(input.startTime) >= Date.parse(period[1] ?? ''));
+    }
+  });
+
+  it('still sees a gap in the period after an old login', async () => {
+    seedScript(
+      ...['0 a 1.1 LOGIN alice', ...exports(1, 1, 1100)],
+      ...['9001 a 1.1 WRAP_KEY 8', '9002 a 1.1 -', '9003 a 1.1 WRAP_KEY 8'],
+    );
+    assert.equal(await compareWithDecode('fetch', '--where', 'by:alice', ...period), 1);
+  });
+
+  it('asks for no history if each connection of the period begins with a login', async () => {
+    seedScript('0 a 1.1 LOGIN alice', '9001 a 2.1 LOGIN alice', '9002 a 2.1 WRAP_KEY 8');
+    assert.equal((await find('fetch', '--where', 'by:alice', ...period)).rows.length, 2);
+    assert.ok(endpoint.requests.every(({ operation }) => operation !== 'FilterLogEvents'));
+  });
+
+  it('finds the logins of many connections with a few searches', async () => {
+    const connections = Array.from({ length: 120 }, (_, at) => at + 1);
+    seedScript(
+      ...connections.map((one) => `${one * 2} a ${one}.1 LOGIN ${one % 2 === 0 ? 'alice' : 'bob'}`),
+      ...connections.flatMap((one) => exports(one, 9000 + one, 1)),
+    );
+    assert.equal(await compareWithDecode('fetch', '--where', 'by:alice', ...period), 60);
+    const searches = endpoint.requests.filter(({ operation }) => operation === 'FilterLogEvents');
+    assert.ok(searches.length < 16, String(searches.length));
+  });
+
+  it('finds the last events of a sender', async () => {
+    seedScript(
+      '0 a 1.1 LOGIN alice',
+      '1 a 2.1 LOGIN bob',
+      ...exports(1, 2, 5),
+      ...exports(2, 9, 5),
+    );
+    const { rows } = await find('fetch', '--where', 'by:alice', '--tail', '3');
+    assert.deepEqual(rows, (await find('decode', '--where', 'by:alice')).rows.slice(-3));
+  });
+
+  it('exits with 1 if the earlier logins cannot be searched', async () => {
+    seedScript('0 a 1.1 LOGIN alice', '9001 a 1.1 WRAP_KEY 8');
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
+    const { code, stderr } = await find('fetch', '--where', 'by:alice', ...period);
+    assert.equal(code, 1);
+    assert.match(stderr, /was not fully read\..*logs:FilterLogEvents/);
+    assert.doesNotMatch(stderr, /No event matches/);
+  });
+
+  for (const clusterSeed of [1, 2, 3]) {
+    it(`agrees with decode on random cluster ${clusterSeed}, from the middle of a user’s work @slow`, async () => {
+      const { hsms } = randomCluster(clusterSeed);
+      seed(...hsms);
+      const work = hsms
+        .flatMap(({ events }) => events)
+        .filter(({ text }) => text.includes('Key Handle'));
+      const since = toIso(Number(work[Math.floor(work.length / 2)]?.usecs));
+      let count = 0;
+      for (const user of applications)
+        count += await compareWithDecode('fetch', '--where', `by:${user}`, '--since', since);
+      assert.ok(count > 0);
+    });
+  }
+});
