@@ -11,6 +11,7 @@ import { allTime } from '../../sources/model/timeRange';
 import { indexFetchedEvents } from './fetchedBatch';
 import { UnfetchedParts } from './inputErrors';
 import type { LogFile } from './logFile';
+import type { CacheComparison } from './retainedStreams';
 
 /**
  * Presents all streams of a log group as a file that can be read once. Nothing comes from a cache.
@@ -97,6 +98,12 @@ export async function fetchReceipts(
 export interface ExpiringLog extends LogFile {
   /** Only for a log group that was read. Resolves to undefined if the period is unknown. */
   readonly retention?: () => Promise<Retention | undefined>;
+  /** Only for a log group that was read, and whose expired events come from a cache. */
+  readonly cacheComparison?: () => CacheComparison | undefined;
   /** Only for a log group that was read: the certificate events of a period, with their times of ingestion. */
   readonly receipts?: (range: MsRange) => Promise<readonly StoredEvent[]>;
+}
+
+export function isLogGroup({ retention }: ExpiringLog): boolean {
+  return retention !== undefined;
 }

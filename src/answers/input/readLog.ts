@@ -63,6 +63,8 @@ export async function readLog(
       ...read.log,
       locationOf: read.parts?.finalLocationOf,
       emptyStreams: file.emptyStreams?.(),
+      // A cache may be brought up to date only after its events were read.
+      expired: file.expired?.(),
       pages: pages.length > 0 ? pages : undefined,
     };
   if (read.isClient === true) return undefined;

@@ -14,6 +14,7 @@ import type { ExpiringLog } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogSet } from '../logSet/logSet';
 import { clustersOf } from '../input/namedLog';
+import { addGroupDifferences } from './groupDifferences';
 import {
   assertOneCluster,
   fetchGroupExpiry,
@@ -79,15 +80,20 @@ export async function checkpointGroupedLogs(
   const group = await fetchGroupExpiry(files, logs, before);
   const first = findEarliestUsecs(logs.boots);
   const isSequel = group === undefined && before !== undefined && followsCheckpoint(first, before);
-  const steps = hashNewEvents(before?.boots ?? [], logs.boots, {
+  const options = {
     newHash,
     sinceUsecs:
       from === -Infinity ? undefined : msToUsecs(startOfDayMs(Math.floor(usecsToMs(from)))),
     untilUsecs: to,
     expiryUsecs: isSequel ? first + 1 : group?.expiry && msToUsecs(group.expiry.before),
     receivedSince: await fetchReceiptTimes(files, logs, before),
-  });
-  const { boots, ...recorded } = await run(steps, l10n.t('Hashing the events'));
+  };
+  const known = before?.boots ?? [];
+  const task = l10n.t('Hashing the events');
+  const { boots, conflicts, ...all } = await run(hashNewEvents(known, logs.boots, options), task);
+  // The end of the period limits what is added, but not what is compared.
+  const alone = { ...options, untilUsecs: undefined };
+  const ranges = await run(addGroupDifferences(all.ranges, known, logs, alone), task);
   if (boots.length === 0 && before === undefined) {
     throw new HumanError(
       from === -Infinity && to === Infinity
@@ -102,7 +108,8 @@ export async function checkpointGroupedLogs(
     isSequel,
     shortened: group?.shortened,
     untimed: logs.untimed,
-    ...recorded,
+    ranges,
+    conflicts,
   };
 }
 

@@ -3,17 +3,18 @@ import type { StepRunner } from '../../log/collections/slices';
 import { ChangedFile } from '../../sources/files/fileBytes';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
-import type { ExpiringLog } from '../input/groupLog';
+import { type ExpiringLog, isLogGroup } from '../input/groupLog';
 import { DamagedFile } from '../input/inputErrors';
 import type { InputNotes } from '../input/inputNotes';
 import { noteText } from '../input/note';
+import { findCacheComparison } from './groupedLogs';
 import { LogGrouper } from './logGrouper';
 import { assertReferenceOutside, type SavedCheckpoint } from './references';
 import { countByVerdict, verifyGroupedLogs } from './verify';
 
 /** Compares logs with a checkpoint as they are read for an audit, so that both see the same events. */
 export class CheckpointTester {
-  private readonly grouper = new LogGrouper();
+  private grouper = new LogGrouper();
   private readonly files = new Set<ExpiringLog>();
   private refusal: string | undefined;
 
@@ -23,9 +24,15 @@ export class CheckpointTester {
    */
   constructor(
     private readonly name: string,
-    private readonly saved: SavedCheckpoint,
+    readonly saved: SavedCheckpoint,
     private readonly operands: readonly string[],
   ) {}
+
+  /** Call before `add` if a log group is among the logs. It counts even if it has no events left. */
+  begin(files: readonly ExpiringLog[]): void {
+    this.grouper = new LogGrouper(files);
+    for (const group of files.filter(isLogGroup)) this.files.add(group);
+  }
 
   add(file: ExpiringLog, batch: Batch): void {
     this.files.add(file);
@@ -52,7 +59,8 @@ export class CheckpointTester {
         against: saved,
         run,
       });
-      return { ...about, result, events, ranges, shortened };
+      const cachedEvents = findCacheComparison(files)?.events;
+      return { ...about, result, events, ranges, shortened, cachedEvents };
     } catch (error) {
       if (!(error instanceof HumanError) || error instanceof ChangedFile) throw error;
       const events = countByVerdict([]);

@@ -11,9 +11,10 @@ import { msToUsecs, usecsToMs } from '../../log/time/units';
 import type { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import type { Batch } from '../input/eventBatch';
-import type { ExpiringLog } from '../input/groupLog';
+import { type ExpiringLog, isLogGroup } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import type { LogFile } from '../input/logFile';
+import type { CacheComparison } from '../input/retainedStreams';
 import { type GroupedLogs, LogGrouper } from './logGrouper';
 
 export const newHash: HashFactory = () => createHash('sha256');
@@ -28,7 +29,7 @@ export async function readGroupedLogs(
   spill: TextSpill,
   onBatch?: (batch: Batch) => void,
 ): Promise<GroupedLogs> {
-  const grouper = new LogGrouper();
+  const grouper = new LogGrouper(files);
   for (const file of files) {
     await notes.readAll(file, (batch) => {
       onBatch?.(batch);
@@ -46,17 +47,24 @@ export interface GroupExpiry {
   readonly shortened: string | undefined;
 }
 
+/** Undefined unless a cache has added the expired events of the log group among the logs. */
+export function findCacheComparison(files: readonly ExpiringLog[]): CacheComparison | undefined {
+  return files.find(isLogGroup)?.cacheComparison?.();
+}
+
 /** Asks the log group among the logs for its retention; undefined if they are all files. */
 export async function fetchGroupExpiry(
   files: readonly ExpiringLog[],
-  { boots }: GroupedLogs,
+  { boots, groupBoots = boots }: GroupedLogs,
   saved: Checkpoint | undefined,
 ): Promise<GroupExpiry | undefined> {
-  const group = files.find(({ retention }) => retention !== undefined);
+  const group = files.find(isLogGroup);
   if (group === undefined) return undefined;
   const present = await group.retention?.();
+  const oldestMs =
+    findCacheComparison(files)?.oldestFetchedMs ?? usecsToMs(findEarliestUsecs(groupBoots));
   return {
-    expiry: computeExpiry(saved?.expiry, present, usecsToMs(findEarliestUsecs(boots))),
+    expiry: computeExpiry(saved?.expiry, present, oldestMs),
     shortened: saved && describeShortening(saved, present),
   };
 }

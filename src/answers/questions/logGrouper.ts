@@ -13,6 +13,7 @@ import { formatInteger } from '../../log/text/quantities';
 import { FileText } from '../../sources/files/fileText';
 import { HumanError } from '../../sources/humanError';
 import type { Batch, EventBatch } from '../input/eventBatch';
+import { isLogGroup } from '../input/groupLog';
 import { DamagedFile } from '../input/inputErrors';
 import { isUnread } from '../input/note';
 import type { InputNotes } from '../input/inputNotes';
@@ -22,6 +23,8 @@ import type { NamedLog } from '../input/namedLog';
 /** Logs whose events are grouped by boot and day: one side of a comparison. */
 export interface GroupedLogs {
   readonly boots: readonly BootDays[];
+  /** The boots of the log group alone, if files were read with it. */
+  readonly groupBoots?: readonly BootDays[] | undefined;
   readonly cluster: string | undefined;
   /** The number of events that belong to no day. */
   readonly untimed: number;
@@ -36,10 +39,17 @@ export class LogGrouper {
   private readonly clusters = new Set<string>();
   private readonly originals = new Set<LogFile>();
   private readonly untimed = new Map<LogFile, number>();
+  private readonly ofGroup: LogGrouper | undefined;
+
+  /** @param files all that will be added, if they may be a log group and files */
+  constructor(files: readonly LogFile[] = []) {
+    if (files.some(isLogGroup) && !files.every(isLogGroup)) this.ofGroup = new LogGrouper();
+  }
 
   /** @throws DamagedFile if the file has lost the text that the HSM wrote */
   add(file: LogFile, batch: Batch): void {
     if (batch.client !== undefined || batch.length === 0) return;
+    if (isLogGroup(file)) this.ofGroup?.add(file, batch);
     if (!this.originals.has(file) && hasOriginalText(batch)) this.originals.add(file);
     for (const cluster of clustersOf(batch)) this.clusters.add(cluster);
     const untimed = groupLogEvents(this.grouped, batch.part, batch.context.stream);
@@ -77,6 +87,7 @@ export class LogGrouper {
     );
     return {
       boots: this.grouped.boots,
+      groupBoots: this.ofGroup?.grouped.boots,
       cluster,
       untimed,
       hasUnread: unread.length > 0,

@@ -4,6 +4,7 @@ import {
   type Checkpoint,
   checkpointTimes,
 } from '../../cluster/checkpoints/checkpoint';
+import { createCachedDayTest } from '../../cluster/checkpoints/cachedDays';
 import { compareBoots } from '../../cluster/checkpoints/comparison';
 import { DayEvents } from '../../cluster/checkpoints/dayEvents';
 import type { ComparedRange, RangeVerdict } from '../../cluster/checkpoints/ranges';
@@ -14,14 +15,16 @@ import { TextSpill } from '../../sources/files/textSpill';
 import { HumanError } from '../../sources/humanError';
 import { settleMs } from '../../sources/cache/streamCache';
 import type { Batch } from '../input/eventBatch';
-import type { ExpiringLog } from '../input/groupLog';
+import { type ExpiringLog, isLogGroup } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import { isUnread } from '../input/note';
 import { explainEmptyGroup } from './emptyGroup';
+import { addCacheDifferences, addGroupDifferences } from './groupDifferences';
 import {
   assertOneCluster,
   fetchGroupExpiry,
   fetchReceiptTimes,
+  findCacheComparison,
   type GroupExpiry,
   newHash,
   readGroupedLogs,
@@ -121,18 +124,23 @@ export async function verifyGroupedLogs(
   const { expiry, shortened } = (await fetchGroupExpiry(files, logs, saved?.checkpoint)) ?? {};
   const sinceMs = from === -Infinity ? undefined : startOfDayMs(Math.floor(usecsToMs(from)));
   const untilMs = to === Infinity ? undefined : startOfDayMs(Math.ceil(usecsToMs(to)) - 1) + dayMs;
-  const ranges = await run(
-    compareBoots(reference.boots, logs.boots, {
-      newHash,
-      sinceUsecs: sinceMs === undefined ? undefined : msToUsecs(sinceMs),
-      untilUsecs: untilMs === undefined ? undefined : msToUsecs(untilMs),
-      expiryUsecs: expiry && msToUsecs(expiry.before),
-      coveredUntilUsecs: 'made' in reference ? coveredUntil(reference) : copiedUntil(reference),
-      hasUnread: logs.hasUnread,
-      receivedSince: await fetchReceiptTimes(files, logs, saved?.checkpoint),
-    }),
-    l10n.t('Comparing the events'),
-  );
+  const cache = findCacheComparison(files);
+  const options = {
+    newHash,
+    sinceUsecs: sinceMs === undefined ? undefined : msToUsecs(sinceMs),
+    untilUsecs: untilMs === undefined ? undefined : msToUsecs(untilMs),
+    expiryUsecs: expiry && msToUsecs(expiry.before),
+    coveredUntilUsecs: 'made' in reference ? coveredUntil(reference) : copiedUntil(reference),
+    hasUnread: logs.hasUnread,
+    receivedSince: await fetchReceiptTimes(files, logs, saved?.checkpoint),
+    isCached: cache && createCachedDayTest(cache.streams),
+  };
+  const task = l10n.t('Comparing the events');
+  const ofAll = await run(compareBoots(reference.boots, logs.boots, options), task);
+  // Files may have an expired day that the cache lacks.
+  const alone = { ...options, isCached: undefined };
+  const compared = await run(addGroupDifferences(ofAll, reference.boots, logs, alone), task);
+  const ranges = addCacheDifferences(compared, cache);
   const events = countByVerdict(ranges);
   const result = decideResult(ranges, logs, 'hasUnread' in reference ? reference : undefined);
   const cluster = logs.cluster ?? reference.cluster;
@@ -144,7 +152,7 @@ function assertComparable({ reference, logs, files }: Sides): void {
   if (reference.boots.length === 0)
     throw new HumanError(l10n.t('Nothing was compared, because the reference has no events.'));
   // A file without events is probably the wrong file. A log group without events was emptied.
-  const isGroup = files.some(({ retention }) => retention !== undefined);
+  const isGroup = files.some(isLogGroup);
   if (logs.boots.length === 0 && (logs.hasUnread || !isGroup))
     throw new HumanError(l10n.t('Nothing was compared, because no events were read.'));
   assertOneCluster(reference.cluster, logs.cluster);

@@ -34,13 +34,7 @@ export async function readCheckpointOption(
     return undefined;
   }
   try {
-    const tester = new CheckpointTester(name, await readCheckpoint(name, io), args.operands);
-    if (hasGroup && args.values.cache !== undefined)
-      printNote(
-        io,
-        l10n.t('--checkpoint verifies the log group itself, so the cache is not used.'),
-      );
-    return { tester };
+    return { tester: new CheckpointTester(name, await readCheckpoint(name, io), args.operands) };
   } catch (error) {
     if (!(error instanceof HumanError)) throw error;
     printNote(io, error.message);

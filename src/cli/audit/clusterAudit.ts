@@ -50,6 +50,8 @@ export async function auditCluster(
   const cluster = await readCluster(args, io, problems, {
     isJudged: true,
     notesExpiry: true,
+    checkpoint: verifying.tester?.saved.checkpoint,
+    onOpen: (files) => verifying.tester?.begin(files),
     onBatch: (file, batch) => verifying.tester?.add(file, batch),
   });
   if (cluster === undefined) return exitCodes.failed;

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as l10n from '@vscode/l10n';
+import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
+import type { Retention } from '../../cluster/checkpoints/retention';
 import { parseAmount } from '../../cluster/findings/rules/values';
 import { systemClock } from '../../sources/clock';
 import { type GroupSafety, readGroupSafety } from '../../sources/clusterHealth/groupSafety';
@@ -38,8 +40,10 @@ import { ClientLineSplitter } from '../../answers/input/clientLineSplitter';
 import { PeriodFetch } from './periodFetch';
 import type { LastEvents } from '../../sources/fetch/newestEvents';
 import { OrderedFetch } from '../../sources/fetch/orderedFetch';
+import type { StreamEvent } from '../../sources/fetch/streamMerge';
+import { RetainedStreams } from '../../answers/input/retainedStreams';
 
-type GroupFetch = OrderedFetch | PeriodFetch | ArchivedStreams;
+type GroupFetch = OrderedFetch | PeriodFetch | ArchivedStreams | RetainedStreams;
 
 interface GroupOptions {
   /** Whether to read client logs; otherwise their lines are stray text. */
@@ -54,7 +58,9 @@ interface GroupOptions {
   readonly isJudged?: boolean | undefined;
   /** The period that was asked for, if a note is to say which of its events have expired. */
   readonly askedRange?: MsRange | undefined;
-  readonly onFetched?: ((events: number) => void) | undefined;
+  /** What the events are compared with. A cache then gives only those that have expired. */
+  readonly checkpoint?: Checkpoint | undefined;
+  readonly onFetched?: ((events: readonly StreamEvent[]) => void) | undefined;
 }
 
 /**
@@ -74,6 +80,13 @@ export function openGroupLog(
   const asksTrail = args.values['no-cloudtrail'] !== true;
   const begun = io.nowMs?.() ?? systemClock.nowMs();
   const warn = (sentence: string): void => printNote(io, sentence);
+  let setting: Promise<Retention | undefined> | undefined;
+  /** Asks once. Events go on expiring while they are read, so each answer is of the present. */
+  async function retention(): Promise<Retention | undefined> {
+    if (source === undefined) return undefined;
+    const known = await (setting ??= fetchGroupRetention(source, parseGroupOperand(name), warn));
+    return known && { ...known, readAtMs: systemClock.nowMs() + (source.clockAhead ?? 0) };
+  }
   return {
     name,
     isSingleUse: true,
@@ -82,7 +95,7 @@ export function openGroupLog(
       return begun + (source?.clockAhead ?? 0);
     },
     expired: () =>
-      fetched instanceof ArchivedStreams
+      fetched !== undefined && 'report' in fetched
         ? findExpiredTimes(
             fetched.report,
             fetched.unread.map(({ stream, range }) => ({ stream: stream.name, range })),
@@ -98,7 +111,8 @@ export function openGroupLog(
       if (safety !== undefined) printNote(io, ...describeOutages(safety));
       return safety;
     },
-    retention: async () => source && fetchGroupRetention(source, parseGroupOperand(name), warn),
+    retention,
+    cacheComparison: () => (fetched instanceof RetainedStreams ? fetched.comparison : undefined),
     receipts: async (range) =>
       source ? fetchReceipts(source, parseGroupOperand(name), range, warn) : [],
     async *batches() {
@@ -112,7 +126,7 @@ export function openGroupLog(
         const mistake = validateGroups(own);
         if (mistake !== undefined) throw new HumanError(`${mistake}.`);
         source = await connectToCloudWatch(own, io, signal);
-        const group = await createGroupFetch(source, own, io, signal, options);
+        const group = await createGroupFetch(source, own, io, signal, { ...options, retention });
         const { streams } = group;
         fetched = group.fetched;
         const reading = { source, cluster: parseGroupOperand(name), streams, isPartial, signal };
@@ -132,7 +146,7 @@ export function openGroupLog(
           if (seen.size === 0 && events[0]) await explain(events[0].event.timestamp);
           for (const { stream } of events) seen.add(stream.name);
           if (omissionNotes(name, fetched).length > 0) io.requireExitCode?.();
-          options.onFetched?.(events.length);
+          options.onFetched?.(events);
           yield* toFetchedBatches(events, clients);
         }
         if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
@@ -174,7 +188,7 @@ function* describeOutages({ settings, streams }: GroupSafety): Iterable<string> 
 function omissionNotes(file: string, fetched: GroupFetch): readonly Note[] {
   return [
     ...unreadMessages(fetched.unread).map((sentence): Note => ({ code: 'unread', file, sentence })),
-    ...(fetched instanceof ArchivedStreams ? archiveNotes(fetched.report) : []),
+    ...('report' in fetched ? archiveNotes(fetched.report) : []),
   ];
 }
 
@@ -184,7 +198,14 @@ async function createGroupFetch(
   args: CommandArgs,
   io: Io,
   signal: AbortSignal,
-  { sinceMs = allTime.from, period, last, isJudged }: GroupOptions,
+  {
+    sinceMs = allTime.from,
+    period,
+    last,
+    isJudged,
+    checkpoint,
+    retention,
+  }: GroupOptions & Required<Pick<ExpiringLog, 'retention'>>,
 ): Promise<{ readonly fetched: GroupFetch; readonly streams: readonly KnownStream[] }> {
   const cluster = parseGroupOperand(args.operands[0] ?? '');
   const folder = stringValue(args, 'cache');
@@ -213,7 +234,7 @@ async function createGroupFetch(
   const { region, endpoint = '' } = await resolveConnection(args);
   const redirected = (await source.endpoints?.()) ?? [];
   const names = namedStreams(args);
-  const fetched = new ArchivedStreams({
+  const archived = new ArchivedStreams({
     source,
     folder,
     key: [region, endpoint, ...redirected.map(({ url }) => url)],
@@ -229,5 +250,9 @@ async function createGroupFetch(
     tell: (sentence) => printNote(io, sentence),
   });
   const named = names?.map((name) => listed.find((one) => one.name === name) ?? { cluster, name });
-  return { fetched, streams: named ?? listed };
+  if (checkpoint === undefined) return { fetched: archived, streams: named ?? listed };
+  const whole = { source, streams: listed, range: allTime, signal, onRetry: retryReporter(io) };
+  const expiry = { saved: checkpoint.expiry, retention };
+  const fetched = new RetainedStreams(new OrderedFetch(whole), archived, expiry);
+  return { fetched, streams: listed };
 }

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { Checkpoint } from '../../cluster/checkpoints/checkpoint';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { trailFile } from '../../sources/sample/sampleFiles';
 import { type CommandArgs, exitCodes, type CliOption, stringValue } from '../command';
@@ -21,6 +22,7 @@ import { isFromLogGroup, type NamedLog } from '../../answers/input/namedLog';
 import { whyNoRecord } from '../../answers/questions/audit';
 import { readLog } from '../../answers/input/readLog';
 import type { LastEvents } from '../../sources/fetch/newestEvents';
+import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import { TextSpill } from '../../sources/files/textSpill';
 import { maxNamedHsms } from '../../answers/logSet/hsmLimits';
 import { periodOptions, resolvePeriod } from './periodOptions';
@@ -57,6 +59,8 @@ interface ReadingOptions {
   readonly needsHistory?: boolean;
   /** The last events of a log group, if only those are printed. */
   readonly last?: LastEvents | undefined;
+  /** What the logs are compared with. */
+  readonly checkpoint?: Checkpoint | undefined;
 }
 
 /** Resolves operands to a cluster's logs. */
@@ -71,13 +75,11 @@ export async function openOperands(
     last,
     isJudged,
     notesExpiry,
+    checkpoint,
   }: ReadingOptions = {},
 ): Promise<readonly LogFile[]> {
   const { groups, files } = await splitOperands(args, io, problems);
-  const { cache, checkpoint } = args.values;
-  // A cache would vouch for events that are no longer in the log group.
-  const own =
-    checkpoint === undefined ? args : { ...args, values: { ...args.values, cache: undefined } };
+  const { cache } = args.values;
   const couldCache = cache === undefined && checkpoint === undefined;
   const range = groups.length > 0 ? toMsRange(resolvePeriod(args, io).time) : allTime;
   const hasPeriod = range.from > allTime.from || range.to < allTime.to;
@@ -90,11 +92,11 @@ export async function openOperands(
       (hasPeriod || last !== undefined) && isOfHsms && cache === undefined && !needsHistory;
     return openGroupLog(
       group,
-      own,
+      args,
       io,
       isPartial
         ? { hasClients, askedRange, period: hasPeriod ? range : undefined, last }
-        : { hasClients, askedRange, onFetched, isJudged },
+        : { hasClients, askedRange, onFetched, isJudged, checkpoint },
     );
   };
   return [
@@ -112,9 +114,9 @@ export async function openOperands(
 const manyEvents = 25_000;
 
 /** Returns a callback that suggests `--cache` once `least` events have been fetched. */
-function cacheHint(io: Io, least: number): (events: number) => void {
+function cacheHint(io: Io, least: number): (events: readonly StreamEvent[]) => void {
   let left = least;
-  return (events) => {
+  return ({ length: events }) => {
     if (left > 0 && events >= left)
       printNote(
         io,
@@ -144,7 +146,12 @@ export const recordOptions: Readonly<Record<string, CliOption>> = {
   ...clusterOptions,
 };
 
-interface LogSetOptions extends Pick<ReadingOptions, 'hasClients' | 'isJudged' | 'notesExpiry'> {
+interface LogSetOptions extends Pick<
+  ReadingOptions,
+  'hasClients' | 'isJudged' | 'notesExpiry' | 'checkpoint'
+> {
+  /** Receives the logs before they are read. */
+  readonly onOpen?: (files: readonly LogFile[]) => void;
   /** Receives every batch. */
   readonly onBatch?: (file: LogFile, batch: Batch) => void;
 }
@@ -154,10 +161,11 @@ export async function readLogSet(
   args: CommandArgs,
   io: Io,
   problems: InputProblems,
-  { onBatch, ...options }: LogSetOptions = {},
+  { onOpen, onBatch, ...options }: LogSetOptions = {},
 ): Promise<LogSet> {
   const operands = args.values.sample === true ? [...args.operands, trailFile] : args.operands;
   const files = await openOperands({ ...args, operands }, io, problems, options);
+  onOpen?.(files);
   const progress = await trackReading(io, files);
   const spill = new TextSpill();
   const logs: NamedLog[] = [];

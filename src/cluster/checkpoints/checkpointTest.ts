@@ -2,7 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatHex } from '../../log/text/exactNumber';
 import { formatFromTo } from '../../log/text/lists';
-import { formatInteger } from '../../log/text/quantities';
+import { formatEventCount, formatInteger } from '../../log/text/quantities';
 import { formatUtcDay } from '../../log/time/moments';
 import { hourMs, msToUsecs } from '../../log/time/units';
 import { formatLength, formatName } from '../phrases';
@@ -34,6 +34,8 @@ export interface CheckpointTest {
   readonly ranges: readonly ComparedRange[];
   /** A sentence, if the log group’s retention has become too short since. */
   readonly shortened?: string | undefined;
+  /** How many expired events a cache has added to the log group. */
+  readonly cachedEvents?: number | undefined;
   /** Why nothing at all was compared, in printable sentences. */
   readonly refusal?: string | undefined;
 }
@@ -43,7 +45,6 @@ export function observeCheckpointTest(
   test: CheckpointTest,
   hash: ReturnType<HashFactory>,
 ): SourceCheck {
-  const checkpoint = checkpointName(test);
   const differing = test.result === 'changed' ? test.ranges.filter(isChangedOrMissing) : [];
   for (const { boot, day, verdict, sequences, events } of differing)
     hash.update(
@@ -52,10 +53,7 @@ export function observeCheckpointTest(
       ),
     );
   const subject = hash.digest('hex').slice(0, 16);
-  const headline =
-    test.events.changed > 0
-      ? l10n.t('The log has changed since {0}', checkpoint)
-      : l10n.t('Events have been removed since {0}', checkpoint);
+  const headline = formatHeadline(test);
   const reason = uncomparedReason(test);
   return {
     rules: [rule],
@@ -75,6 +73,19 @@ export function observeCheckpointTest(
     notTested: reason === undefined ? [] : [{ rule, reason, cause: 'input' }],
     notes: checkpointNotes(test),
   };
+}
+
+function formatHeadline(test: CheckpointTest): string {
+  if (differsOnlyFromCache(test.ranges))
+    return l10n.t('The log in CloudWatch differs from the cache');
+  return test.events.changed > 0
+    ? l10n.t('The log has changed since {0}', checkpointName(test))
+    : l10n.t('Events have been removed since {0}', checkpointName(test));
+}
+
+/** For a log that has changed: whether the checkpoint is too old to show that. */
+export function differsOnlyFromCache(ranges: readonly ComparedRange[]): boolean {
+  return ranges.filter(isChangedOrMissing).every(({ isOfCache }) => isOfCache);
 }
 
 function shortenedRetention({ shortened: sentence, sha256 }: CheckpointTest): Observation[] {
@@ -161,9 +172,19 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
         formatCheckpointAge(test),
       ),
     ],
-    changed: [l10n.t('Changed: the log differs from {0}.', checkpoint)],
+    changed: [
+      l10n.t(
+        'Changed: the log differs from {0}.',
+        differsOnlyFromCache(test.ranges) ? l10n.t('the cache') : checkpoint,
+      ),
+    ],
     incomplete: [l10n.t('Not verified: the log could not be fully compared with {0}.', checkpoint)],
   }[test.result];
+  const { cachedEvents = 0 } = test;
+  if (cachedEvents > 0)
+    notes.push(
+      l10n.t('Expired events that were read from the cache: {0}.', formatInteger(cachedEvents)),
+    );
   if (test.events.expired > 0)
     notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
   return notes.concat(
@@ -206,6 +227,12 @@ function describeDifference({ first, last, events }: RangeRun): string {
   const days = formatFromTo(formatDayNumber(first.day), formatDayNumber(last.day));
   const numbers = formatFromTo(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1]));
   const where = numbers === '' ? days : l10n.t('{0}, sequence {1}', days, numbers);
+  if (first.isOfCache) {
+    const count = formatEventCount(events);
+    return first.verdict === 'changed'
+      ? l10n.t('CloudWatch and the cache differ in {0} of {1} ({2}).', count, log, where)
+      : l10n.t('CloudWatch has lost {0} of {1} that the cache has ({2}).', count, log, where);
+  }
   if (events === 1)
     return first.verdict === 'changed'
       ? l10n.t('An event of {0} has changed ({1}).', log, where)

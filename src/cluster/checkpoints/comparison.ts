@@ -34,6 +34,8 @@ export interface ComparisonOptions {
   readonly untilUsecs?: number | undefined;
   /** Events before this time may have expired. Unix µs. */
   readonly expiryUsecs?: number | undefined;
+  /** Whether a cache should have all of a day, so that its expiry excuses nothing. */
+  readonly isCached?: ((boot: BootName, day: number) => boolean) | undefined;
   /** Until when the reference should have the events of a boot. Unix µs. */
   readonly coveredUntilUsecs?: ((boot: BootName) => number) | undefined;
   /** Whether some of the logs could not be read. */
@@ -138,14 +140,11 @@ function* compareDays(
     }
     const events = new DayEvents(name.kind, day, found);
     const isAhead = known.every((block) => isDatedAhead(block, old));
+    const own = options.isCached?.(name, day) ? { ...context, expiryUsecs: -Infinity } : context;
     const compared =
       copy.rows.length > 0
         ? compareWithCopy(copy, events, name.kind === 'numbered', context)
-        : compareWithBlocks(
-            known,
-            events,
-            isAhead ? { ...context, expiryUsecs: Infinity } : context,
-          );
+        : compareWithBlocks(known, events, isAhead ? { ...context, expiryUsecs: Infinity } : own);
     // Without a reboot counter, sequence numbers repeat after every restart.
     if (compared.rest.length > 0 && name.kind === 'numbered' && name.rebootCounter !== undefined)
       numbers ??= listSequenceRuns(reference);

@@ -5,7 +5,7 @@ import { dayMs, msToUsecs } from '../../log/time/units';
 import type { Checkpoint, Expiry } from './checkpoint';
 
 /** Expired events linger this long. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
-const maxLinger = 3 * dayMs;
+export const maxLingerMs = 3 * dayMs;
 /** PCI DSS 10.5.1 asks for twelve months. */
 export const minRetentionDays = 365;
 
@@ -28,7 +28,7 @@ export function computeExpiry(
   if (present === undefined) return saved;
   const { days, readAtMs } = present;
   // The saved period may have applied until just now, but it deleted nothing newer than the oldest event.
-  const sinceSaved = Math.min(readAtMs - (saved?.days ?? days) * dayMs, oldestMs + maxLinger);
+  const sinceSaved = Math.min(readAtMs - (saved?.days ?? days) * dayMs, oldestMs + maxLingerMs);
   return {
     days,
     before: Math.max(readAtMs - days * dayMs, sinceSaved, saved?.before ?? -Infinity),

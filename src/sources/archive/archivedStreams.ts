@@ -50,15 +50,22 @@ export interface ArchivedStreamsOptions extends Pick<
   readonly tell: (sentence: string) => void;
 }
 
-/**
- * Reads whole streams through an archive, and fetches only what it lacks. `unread` and `report` are set before the
- * first event is yielded, because the caller may stop early.
- */
+interface OpenedStreams {
+  readonly deleted: readonly ArchivedStream[];
+  /** The streams that can be fetched. */
+  readonly targets: readonly (ArchivedStream & FetchTarget)[];
+}
+
+/** For a stream's name: up to when its cached events must not be fetched again, Unix ms. */
+type KeptUntil = (stream: string) => number | undefined;
+
+/** Reads whole streams through an archive, and fetches only what it lacks. */
 export class ArchivedStreams {
   unread: readonly UnreadRange[] = [];
   readonly report = new ArchiveReport();
   private readonly directory: DirectoryOptions;
   private readonly archive: EventArchive;
+  private opened: OpenedStreams | undefined;
 
   constructor(private readonly options: ArchivedStreamsOptions) {
     const { folder, clock, files = durableCacheFiles } = options;
@@ -67,20 +74,45 @@ export class ArchivedStreams {
   }
 
   /**
-   * Yields all events, oldest first.
+   * Yields all events, oldest first. `unread` and `report` are set before the first, because the caller may stop early.
    * @throws HumanError if the cache cannot be used or brought up to date
    */
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+    await this.update();
+    yield* this.storedEvents();
+  }
+
+  /**
+   * Yields the events that the cache has, oldest first, and fetches none.
+   * @throws HumanError if the cache cannot be used
+   */
+  async *storedEvents(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     try {
-      yield* mergeCachedStreams(await this.update(), allTime);
+      const isUpdated = this.opened !== undefined;
+      const { deleted, targets } = (this.opened ??= await this.openStreams());
+      const all = [...deleted, ...targets];
+      if (!isUpdated) for (const { cache } of all) await cache.restoreSuperseded();
+      yield* mergeCachedStreams(all, allTime);
     } catch (error) {
       throw explainArchiveError(error, this.options.folder);
     }
   }
 
-  private async update(): Promise<readonly FetchTarget[]> {
+  /**
+   * Fetches what the cache lacks, and sets `unread` and `report`.
+   * @throws HumanError if the cache cannot be used or brought up to date
+   */
+  async update(keptUntil: KeptUntil = () => undefined): Promise<void> {
+    try {
+      await this.fill((this.opened ??= await this.openStreams()), keptUntil);
+    } catch (error) {
+      throw explainArchiveError(error, this.options.folder);
+    }
+  }
+
+  private async openStreams(): Promise<OpenedStreams> {
     const { source, cluster, key, listed, names, tell } = this.options;
-    const { archive, directory, report } = this;
+    const { archive, directory } = this;
     // Logs name users, and a client's may hold a password.
     await mkdir(directory.folder, { recursive: true, mode: 0o700 });
     const alias = (stream: KnownStream) => [...key, cluster.logGroup, ...identityOf(stream)];
@@ -109,21 +141,24 @@ export class ArchivedStreams {
       );
     await this.recordLapses(targets, expiry);
     for (const target of targets) await recordListedEnd(directory.files, target);
-    await this.fetchNew(targets);
+    return { deleted, targets };
+  }
+
+  private async fill({ deleted, targets }: OpenedStreams, keptUntil: KeptUntil): Promise<void> {
+    const { archive, directory, report } = this;
+    await this.fetchNew(targets, keptUntil);
     for (const target of targets) {
       if (this.unread.some(({ stream }) => stream === target.stream)) continue;
       await forgetListedEnd(directory.files, target);
       await forgetSilentLapses(directory.files, target);
     }
-    const all = [...deleted, ...targets];
-    for (const target of all) {
+    for (const target of [...deleted, ...targets]) {
       await archive.consolidate(target.cache);
       await report.addLapses(directory, target);
       if (!this.unread.some(({ stream }) => stream === target.stream))
         await report.addLosses(directory, target);
     }
     report.unidentified.push(...archive.unidentified);
-    return all;
   }
 
   private isWanted({ name }: KnownStream): boolean {
@@ -235,23 +270,25 @@ export class ArchivedStreams {
    * Fetches the ranges in which new events are likely. Refetches a whole stream if its metadata shows a delivery that
    * was in none of them.
    */
-  private async fetchNew(targets: readonly FetchTarget[]): Promise<void> {
+  private async fetchNew(targets: readonly FetchTarget[], keptUntil: KeptUntil): Promise<void> {
     const { refetchMs = maxLateMs } = this.options;
     // With a shorter `refetchMs`, whole streams are left to a later run.
     const delivered = refetchMs >= maxLateMs ? targets.filter(hasNewDelivery) : [];
     const countsBefore = new Map<FetchTarget, number>();
     for (const target of delivered) countsBefore.set(target, await countTopUps(target));
-    await this.fetch(targets);
+    await this.fetch(targets, keptUntil);
 
     const unexplained: FetchTarget[] = [];
     for (const [target, before] of countsBefore) {
       if ((await countTopUps(target)) > before) continue;
       unexplained.push({ ...target, finalBeforeMs: 0, topUps: [{ ...allTime, eventBeforeMs: 0 }] });
     }
-    if (unexplained.length > 0 && this.unread.length === 0) await this.fetch(unexplained);
+    if (unexplained.length > 0 && this.unread.length === 0)
+      await this.fetch(unexplained, keptUntil);
   }
 
-  private async fetch(streams: readonly FetchTarget[]): Promise<void> {
+  private async fetch(targets: readonly FetchTarget[], keptUntil: KeptUntil): Promise<void> {
+    const streams = targets.map((target) => limitTopUps(target, keptUntil(target.stream.name)));
     const isTemporary = isTemporaryPath(this.options.folder);
     const fetching = new RangeFetch({ ...this.options, streams, range: allTime, isTemporary });
     for await (const _ of fetching.run());
@@ -260,6 +297,15 @@ export class ArchivedStreams {
     // The cache covers the part that failed, but may lack its late events.
     if (fetching.failure !== undefined && this.unread.length === 0) throw fetching.failure;
   }
+}
+
+/** Leaves out the time up to `keptMs`, since a fetched event replaces a cached one of the same millisecond. */
+function limitTopUps(target: FetchTarget, keptMs: number | undefined): FetchTarget {
+  if (keptMs === undefined) return target;
+  const topUps = target.topUps
+    ?.map((part) => ({ ...part, from: Math.max(part.from, keptMs + 1) }))
+    .filter(({ from, to }) => from < to);
+  return { ...target, topUps };
 }
 
 /** Whether the list of streams shows a delivery since a cached stream was last read. */

@@ -8,6 +8,8 @@ import type { FetchProgress, RangeFetch, UnreadRange } from './rangeFetch';
 export interface StreamEvent {
   readonly stream: StreamName;
   readonly event: StoredEvent;
+  /** Whether a cache has added it to the events that the service returned. */
+  readonly isCached?: true;
 }
 
 const batchSize = 2000;

@@ -6,6 +6,7 @@ import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import {
+  differsOnlyFromCache,
   formatCheckpointAge,
   formatTooNew,
   isChangedOrMissing,
@@ -218,7 +219,10 @@ function countEvents(ranges: readonly ComparedRange[], wanted: ComparedRange['ve
   return ranges.reduce((sum, { verdict, events }) => sum + (verdict === wanted ? events : 0), 0);
 }
 
-function describeDifference(ranges: readonly ComparedRange[], checkpoint: string): string {
+function describeDifference(all: readonly ComparedRange[], checkpoint: string): string {
+  if (differsOnlyFromCache(all))
+    return l10n.t('events in CloudWatch differ from the cache, or are gone');
+  const ranges = all.filter(({ isOfCache }) => !isOfCache);
   const missing = countEvents(ranges, 'missing');
   if (missing === 0) return l10n.t('events differ from {0}', checkpoint);
   if (countEvents(ranges, 'changed') > 0)

@@ -1,0 +1,160 @@
+import type { CachedStream } from '../../cluster/checkpoints/cachedDays';
+import type { BootName, Expiry } from '../../cluster/checkpoints/checkpoint';
+import type { ComparedRange } from '../../cluster/checkpoints/ranges';
+import { computeExpiry, type Retention } from '../../cluster/checkpoints/retention';
+import { getOrAdd, groupBy } from '../../log/collections/maps';
+import { dayMs, hourMs } from '../../log/time/units';
+import type { ArchivedStreams } from '../../sources/archive/archivedStreams';
+import type { ArchiveReport } from '../../sources/archive/archiveReport';
+import type { OrderedFetch } from '../../sources/fetch/orderedFetch';
+import { pairByTime } from '../../sources/fetch/pairedEvents';
+import type { UnreadRange } from '../../sources/fetch/rangeFetch';
+import type { StreamEvent } from '../../sources/fetch/streamMerge';
+import { eventKey, findVanishedEvents } from '../../sources/model/knownEvents';
+import type { StoredEvent } from '../../sources/model/logGroup';
+import { compareEvents } from '../../sources/model/storedEvents';
+
+/** What a cache has added to a log group, and how the two differ. */
+export interface CacheComparison {
+  readonly streams: readonly CachedStream[];
+  /** The cached events that CloudWatch has changed, or lost before their time. */
+  readonly differences: readonly ComparedRange[];
+  /** How many events only the cache had. */
+  readonly events: number;
+  /** The time of CloudWatch's oldest event, Unix ms. */
+  readonly oldestFetchedMs: number;
+}
+
+interface ExpirySources {
+  /** As the checkpoint has recorded it. */
+  readonly saved: Expiry | undefined;
+  readonly retention: () => Promise<Retention | undefined>;
+}
+
+/** An event that is absent this shortly before it expires counts as expired, since clocks differ. */
+const expiryMarginMs = hourMs;
+
+/**
+ * Reads all that CloudWatch still has, and adds only the expired events of a cache. So the cache cannot vouch for an
+ * event that was edited or removed. The cache is brought up to date afterwards.
+ */
+export class RetainedStreams {
+  private readonly tallies = new Map<string, StreamTally>();
+  private oldestFetchedMs = Infinity;
+  private cachedEvents = 0;
+
+  constructor(
+    private readonly fetched: OrderedFetch,
+    private readonly archived: ArchivedStreams,
+    private readonly expiry: ExpirySources,
+  ) {}
+
+  get unread(): readonly UnreadRange[] {
+    return this.fetched.unread.length > 0 ? this.fetched.unread : this.archived.unread;
+  }
+
+  /** Complete once `events` has ended, like `comparison`. */
+  get report(): ArchiveReport {
+    return this.archived.report;
+  }
+
+  get comparison(): CacheComparison {
+    const tallies = [...this.tallies.values()];
+    return {
+      streams: tallies.map(({ name, days }) => {
+        return { name, days, lapses: this.report.lapses.filter(({ stream }) => stream === name) };
+      }),
+      differences: tallies.flatMap(({ differences }) => [...differences.values()]),
+      events: this.cachedEvents,
+      oldestFetchedMs: this.oldestFetchedMs,
+    };
+  }
+
+  /** Yields all events, oldest first. */
+  async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+    const { saved, retention } = this.expiry;
+    const pairs = pairByTime(this.watchOldest(), this.archived.storedEvents());
+    for await (const [fetched, cached] of pairs) {
+      const expiry = computeExpiry(saved, await retention(), this.oldestFetchedMs);
+      const expired = this.compare(fetched, cached, (expiry?.before ?? -Infinity) + expiryMarginMs);
+      this.cachedEvents += expired.length;
+      const events = [...expired, ...fetched];
+      if (expired.length > 0) events.sort((one, other) => compareEvents(one.event, other.event));
+      if (events.length > 0) yield events;
+    }
+    // The cache has the only true copy of a changed event.
+    await this.archived.update((stream) => this.tallies.get(stream)?.lastChangedMs);
+  }
+
+  private async *watchOldest(): AsyncGenerator<readonly StreamEvent[]> {
+    for await (const events of this.fetched.events()) {
+      this.oldestFetchedMs = Math.min(this.oldestFetchedMs, events[0]?.event.timestamp ?? Infinity);
+      yield events;
+    }
+  }
+
+  /** Records the differences in one stretch of time, and returns the cached events that have expired. */
+  private compare(
+    fetched: readonly StreamEvent[],
+    cached: readonly StreamEvent[],
+    expiryMs: number,
+  ): readonly StreamEvent[] {
+    const byStream = groupBy(fetched, ({ stream }) => stream.name);
+    const expired: StreamEvent[] = [];
+    for (const [name, entries] of groupBy(cached, ({ stream }) => stream.name)) {
+      const tally = getOrAdd(this.tallies, name, () => new StreamTally(name));
+      const kept = byStream.get(name)?.map(({ event }) => event) ?? [];
+      const keys = new Set(kept.map(eventKey));
+      const stored = entries.map(({ event }) => event);
+      const vanished = new Set(findVanishedEvents(kept, stored));
+      for (const { stream, event } of entries) {
+        if (event.timestamp < expiryMs) tally.days.add(dayOf(event));
+        if (keys.has(eventKey(event))) continue;
+        if (!vanished.has(event)) tally.addDifference(event, 'changed');
+        else if (event.timestamp < expiryMs) expired.push({ stream, event, isCached: true });
+        else if (!this.isUnread(name, event)) tally.addDifference(event, 'missing');
+      }
+    }
+    return expired;
+  }
+
+  private isUnread(name: string, { timestamp }: StoredEvent): boolean {
+    return this.fetched.unread.some(
+      ({ stream, range }) =>
+        stream.name === name && range.from <= timestamp && timestamp < range.to,
+    );
+  }
+}
+
+/** What is known of one cached stream. Its events arrive oldest first. */
+class StreamTally {
+  /** The days with expired events. */
+  readonly days = new Set<number>();
+  readonly differences = new Map<string, ComparedRange>();
+  lastChangedMs: number | undefined;
+  private readonly boot: BootName;
+
+  constructor(readonly name: string) {
+    this.boot = { kind: 'unnumbered', hsm: name, rebootCounter: undefined };
+  }
+
+  addDifference(event: StoredEvent, verdict: 'changed' | 'missing'): void {
+    const day = dayOf(event);
+    const key = `${day} ${verdict}`;
+    const events = (this.differences.get(key)?.events ?? 0) + 1;
+    const { boot } = this;
+    this.differences.set(key, {
+      boot,
+      day,
+      verdict,
+      events,
+      sequences: undefined,
+      isOfCache: true,
+    });
+    if (verdict === 'changed') this.lastChangedMs = event.timestamp;
+  }
+}
+
+function dayOf({ timestamp }: StoredEvent): number {
+  return Math.floor(timestamp / dayMs);
+}
