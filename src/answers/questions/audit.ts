@@ -71,8 +71,11 @@ export function* auditLogs(
     ...period
   } = options;
   const record = withLookedUpCalls(yield* set.record(), safety);
+  const times = { from: period.from ?? -Infinity, to: period.to ?? Infinity, log: record };
   const compared =
-    checkpoint === undefined ? [] : [observeCheckpointTest(checkpoint, createHash('sha256'))];
+    checkpoint === undefined
+      ? []
+      : [observeCheckpointTest(checkpoint, createHash('sha256'), times)];
   const isPartial = isPart || set.isPart;
   const safetyObserved =
     safety === undefined ? [] : [observeLogSafety(safety, record, isPartial, period.from)];

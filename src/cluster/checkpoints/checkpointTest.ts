@@ -17,6 +17,7 @@ import {
   formatUncompared,
   type RangeVerdict,
 } from './ranges';
+import { type AuditedTimes, formatVerifiedShare, measureVerifiedShare } from './verifiedShare';
 
 const rule = 'log-changed';
 
@@ -44,6 +45,7 @@ export interface CheckpointTest {
 export function observeCheckpointTest(
   test: CheckpointTest,
   hash: ReturnType<HashFactory>,
+  times: AuditedTimes,
 ): SourceCheck {
   const differing = test.result === 'changed' ? test.ranges.filter(isChangedOrMissing) : [];
   for (const { boot, day, verdict, sequences, events } of differing)
@@ -71,7 +73,7 @@ export function observeCheckpointTest(
         ...shortenedRetention(test),
       ].map(groupOfOne),
     notTested: reason === undefined ? [] : [{ rule, reason, cause: 'input' }],
-    notes: checkpointNotes(test),
+    notes: checkpointNotes(test, times),
   };
 }
 
@@ -161,17 +163,10 @@ export function formatCheckpointAge(
 }
 
 /** The result, in sentences. */
-export function checkpointNotes(test: CheckpointTest): readonly string[] {
+export function checkpointNotes(test: CheckpointTest, times: AuditedTimes): readonly string[] {
   const checkpoint = checkpointName(test);
   const notes = {
-    unchanged: [
-      l10n.t(
-        '{0} {1} events are unchanged since {2}. A checkpoint is proof only if somebody else keeps it.',
-        isTooNew(test) ? formatTooNew() : l10n.t('Verified:'),
-        formatInteger(test.events.same),
-        formatCheckpointAge(test),
-      ),
-    ],
+    unchanged: [describeUnchanged(test, times)],
     changed: [
       l10n.t(
         'Changed: the log differs from {0}.',
@@ -190,6 +185,21 @@ export function checkpointNotes(test: CheckpointTest): readonly string[] {
   return notes.concat(
     describeUncoveredEvents(test.ranges, 'checkpoint') ?? [],
     describeLateEvents(test.ranges) ?? [],
+  );
+}
+
+function describeUnchanged(test: CheckpointTest, times: AuditedTimes): string {
+  const share = measureVerifiedShare(test, times);
+  const checkpoint = formatCheckpointAge(test);
+  if (share.verified === 0)
+    return l10n.t('Not verified: {0} has no event of this period.', checkpoint);
+  const lead = share.verified < share.total ? l10n.t('Verified in part:') : l10n.t('Verified:');
+  return l10n.t(
+    '{0} {1} {2} since {3}. A checkpoint is proof only if somebody else keeps it.',
+    isTooNew(test) ? formatTooNew() : lead,
+    formatVerifiedShare(share),
+    share.verified === 1 ? l10n.t('is unchanged') : l10n.t('are unchanged'),
+    checkpoint,
   );
 }
 

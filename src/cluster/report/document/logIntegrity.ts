@@ -1,7 +1,7 @@
 /** The sentences of the first page that say how far the log can be trusted. */
 import * as l10n from '@vscode/l10n';
 import { lastPathPart } from '../../../log/syntax/streamNames';
-import { pluralise, formatEventCount } from '../../../log/text/quantities';
+import { pluralise } from '../../../log/text/quantities';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { dayUsecs, msToUsecs } from '../../../log/time/units';
@@ -15,6 +15,11 @@ import {
 } from '../../checkpoints/checkpointTest';
 import { countLateEvents } from '../../checkpoints/lateEvents';
 import type { ComparedRange } from '../../checkpoints/ranges';
+import {
+  formatVerifiedShare,
+  measureVerifiedShare,
+  sumEvents,
+} from '../../checkpoints/verifiedShare';
 import type { Fault } from '../../findings/activity/faults';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
 import { formatFaults } from '../../findings/detect/faultWording';
@@ -185,9 +190,9 @@ export function claimVerification(input: VerifiedFacts): Claim {
     return [unverified, risk, true];
   }
   const checkpoint = formatCheckpointAge(test, calendar.day(msToUsecs(test.madeAtMs)));
-  const own = test.ranges.filter(
-    (one) => (one.day + 1) * dayUsecs > facts.fromUsecs && one.day * dayUsecs < facts.toUsecs,
-  );
+  const times = { from: facts.fromUsecs, to: facts.toUsecs, log: facts.record };
+  const share = measureVerifiedShare(test, times);
+  const own = share.ranges;
   if (test.result === 'changed') {
     return own.some(isChangedOrMissing)
       ? [l10n.t('The log has changed:'), describeDifference(own, checkpoint)]
@@ -201,22 +206,26 @@ export function claimVerification(input: VerifiedFacts): Claim {
       ? [unverified, l10n.t('nothing could be compared with {0}', checkpoint)]
       : [unverified, l10n.t('the log could not be fully compared with {0}', checkpoint)];
   }
-  // Leave out certificate events, as the other counts on the page do.
-  const same = own.filter(
-    ({ verdict, boot }) => verdict === 'same' && boot.kind !== 'certificates',
+  const { same, verified, total } = share;
+  if (verified === 0) return [unverified, l10n.t('{0} has none of its events', checkpoint)];
+  const days = same.map(({ day }) => day * dayUsecs).sort((one, other) => one - other);
+  const unchanged = l10n.t(
+    '{0}, dated {1}, {2} since {3}',
+    formatVerifiedShare(share),
+    calendar.days(days[0] ?? 0, days.at(-1) ?? 0),
+    verified === 1 ? l10n.t('is unchanged') : l10n.t('are unchanged'),
+    checkpoint,
   );
-  if (same.length === 0) return [unverified, l10n.t('{0} has none of its events', checkpoint)];
-  const verb = countEvents(same, 'same') === 1 ? l10n.t('is unchanged') : l10n.t('are unchanged');
-  const unchanged = l10n.t('{0} {1} since {2}', formatVerified(same, input), verb, checkpoint);
-  const lacked = describeUnverified(own, input);
-  const clause = distinct([unchanged, lacked, describeLate(own)]).join('. ');
+  const clause = distinct([unchanged, describeUnverified(own, input), describeLate(own)]).join(
+    '. ',
+  );
   if (isTooNew(test)) return [formatTooNew(), clause];
-  if (lacked !== undefined) return [l10n.t('This period was verified only in part:'), clause];
-  return [l10n.t('This period is verified up to the checkpoint:'), clause, true];
+  if (verified === total) return [l10n.t('This period is verified:'), clause, true];
+  return [l10n.t('This period was verified only in part:'), clause];
 }
 
 function countEvents(ranges: readonly ComparedRange[], wanted: ComparedRange['verdict']): number {
-  return ranges.reduce((sum, { verdict, events }) => sum + (verdict === wanted ? events : 0), 0);
+  return sumEvents(ranges.filter(({ verdict }) => verdict === wanted));
 }
 
 function describeDifference(all: readonly ComparedRange[], checkpoint: string): string {
@@ -228,20 +237,4 @@ function describeDifference(all: readonly ComparedRange[], checkpoint: string): 
   if (countEvents(ranges, 'changed') > 0)
     return l10n.t('events have been edited and removed since {0}', checkpoint);
   return pluralise(missing, '1 event in {1} is gone', '{0} events in {1} are gone', checkpoint);
-}
-
-/** Formats the verified events. A checkpoint counts whole days, so there is no count if the period cuts a day. */
-function formatVerified(
-  same: readonly ComparedRange[],
-  { facts, calendar }: VerifiedFacts,
-): string {
-  const starts = same.map((one) => one.day * dayUsecs).sort((one, other) => one - other);
-  const first = starts[0] ?? 0;
-  const last = starts.at(-1) ?? 0;
-  const { fromUsecs, toUsecs, record } = facts;
-  const isCut =
-    fromUsecs > Math.max(first, record.firstUsecs) ||
-    toUsecs <= Math.min(last + dayUsecs - 1, record.lastUsecs);
-  const events = isCut ? l10n.t('its events') : formatEventCount(countEvents(same, 'same'));
-  return `${events} (${calendar.days(first, last)})`;
 }

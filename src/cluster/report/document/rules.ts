@@ -45,7 +45,9 @@ export function buildNotTestedSection({ verdict, checkpoint }: DocumentFacts): D
       l10n.t(one.rule.title),
       one.reason,
     ]);
-  const onFirstPage = checkpoint === undefined ? [] : checkpointNotes(checkpoint).slice(0, 1);
+  const times = { from: verdict.from, to: verdict.to, log: verdict.facts.record };
+  const onFirstPage =
+    checkpoint === undefined ? [] : checkpointNotes(checkpoint, times).slice(0, 1);
   return {
     id: 'not-tested',
     title: l10n.t('Not tested'),
