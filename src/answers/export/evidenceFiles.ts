@@ -2,7 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { type LoadedRules, defaultRules } from '../../cluster/findings/rules/rule';
 import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
 import { inSlices, type Slicing } from '../../log/collections/slices';
-import { assessCompleteness, replayEvidence, renderEvidenceReport } from './evidenceRecord';
+import {
+  assessCompleteness,
+  type FinishedAudit,
+  replayEvidence,
+  renderEvidenceReport,
+} from './evidenceRecord';
 import { sha256 } from '../../sources/files/sha256';
 import type { RawSource } from './rawSource';
 import {
@@ -31,9 +36,11 @@ export interface EvidenceRequest {
   readonly nowMs: number;
   readonly version: string;
   /** The rules for the report. Defaults to the bundled rules. */
-  readonly rules?: LoadedRules;
+  readonly rules?: LoadedRules | undefined;
   /** For the report on a log group. */
   readonly safety?: GroupSafety | undefined;
+  /** The audit that the report is to show. Without it, the logs are audited here. */
+  readonly audit?: FinishedAudit;
 }
 
 export interface EvidenceRun {
@@ -101,10 +108,10 @@ export async function buildEvidenceFiles(
     run(exportSteps(list, format, (part) => progress(before + part / 2)));
   const decoded = await add(fileNames.decoded, await exportAs('ndjson', 0));
   const table = await add(fileNames.table, await exportAs('csv', 0.5));
-  const { rules = defaultRules, safety } = request;
+  const { rules = defaultRules, safety, audit } = request;
   const period = parseSearch(search, clockOfNow(msToUsecs(nowMs))).time;
   const paths = raw.map(({ path }) => path);
-  const options = { ...rules, safety, period, paths, version };
+  const options = { ...rules, safety, audit, period, paths, version };
   const report = Number.isFinite(record?.firstUsecs)
     ? await add(fileNames.report, await renderEvidenceReport(set, sourceByLog, options, run))
     : undefined;
@@ -133,13 +140,20 @@ export async function buildEvidenceFiles(
   return files;
 }
 
-function renderReadme({ report, checkpoint }: EvidenceManifest): string {
+function renderReadme({ sources, report, checkpoint }: EvidenceManifest): string {
   return [
     l10n.t('Evidence from AWS CloudHSM audit logs.'),
     '',
     l10n.t(
       'source-…: each log, byte by byte as it was stored or fetched. Where manifest.json says "whole": false, it is a part of its log: "range", "excerpt" and "missing" say which. Where it says "complete": false, events of the time that was asked for are not there: "gaps" and "missing" name them.',
     ),
+    ...(sources.some(({ fromCache }) => fromCache)
+      ? [
+          l10n.t(
+            '"fromCache" in manifest.json says which events of a log were read from a cache, and not from CloudWatch.',
+          ),
+        ]
+      : []),
     l10n.t(
       'events.ndjson: the events, decoded, one JSON object a line. events.csv: the same for a spreadsheet, with "by": who sent the command. "inferred" follows from the login that it names.',
     ),

@@ -61,9 +61,17 @@ function gapFacts({ hsm, rebootCounter, first, last, from, to }: HsmGap): Eviden
   };
 }
 
+/** An audit of the exported events. Its set may have a log group as one log, where the evidence has each stream. */
+export interface FinishedAudit extends Pick<ReportOptions, 'verdict' | 'checkpoint'> {
+  readonly set: LogSet;
+}
+
 type EvidenceReport = LoadedRules &
   Pick<AuditOptions, 'safety'> &
-  Pick<ReportOptions, 'paths' | 'version'> & { readonly period: UsecsRange };
+  Pick<ReportOptions, 'paths' | 'version'> & {
+    readonly period: UsecsRange;
+    readonly audit: FinishedAudit | undefined;
+  };
 
 /**
  * Renders the report on all events of a period.
@@ -72,7 +80,7 @@ type EvidenceReport = LoadedRules &
 export async function renderEvidenceReport(
   set: LogSet,
   sources: readonly EvidenceSource[],
-  { rules, safety, period, ...options }: EvidenceReport,
+  { rules, safety, period, audit, ...options }: EvidenceReport,
   run: StepRunner,
 ): Promise<Uint8Array> {
   const files = [...new Set(sources)].map((source) => {
@@ -83,7 +91,17 @@ export async function renderEvidenceReport(
     ];
     return { name: file, events, bytes, sha256, unread };
   });
-  const verdict = await auditWithHsmList(set, rules, { ...period, safety }, run);
-  const nameOf = (log: number): string | null => sources[log]?.file ?? null;
-  return generateReportBytes(set, { ...options, verdict, format: 'html', nameOf, files }, run);
+  const {
+    set: audited,
+    verdict,
+    checkpoint,
+  } = audit ?? {
+    set,
+    verdict: await auditWithHsmList(set, rules, { ...period, safety }, run),
+  };
+  const names = new Map(set.logs.map((log, at) => [log, sources[at]?.file]));
+  const ownNames = audited.logs.map((log) => names.get(log));
+  const nameOf = (log: number): string | null => ownNames[log] ?? null;
+  const report = { ...options, verdict, checkpoint, nameOf, files };
+  return generateReportBytes(audited, { ...report, format: 'html' }, run);
 }

@@ -55,6 +55,9 @@ export interface EventList<Row = LogRow> {
   readonly hsms?: readonly ListedHsm[] | undefined;
 }
 
+/** Exports are built in memory. */
+export const maxExportedEvents = 1_500_000;
+
 /** Events per step: about a millisecond of work. */
 const eventsPerStep = 128;
 

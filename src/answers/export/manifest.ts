@@ -36,9 +36,12 @@ export interface EvidenceGap {
   readonly before?: string | undefined;
 }
 
+/** The events of a source that were read from the folder of `--cache`, and not from CloudWatch. */
+export type CachedPart = Omit<EventCounts, 'failures'>;
+
 /** An unmodified copy of a log. */
 export interface EvidenceSource extends EvidenceFile, EventCounts {
-  /** Its URI in VS Code. */
+  /** Its URI. On the command line, that of a stream is its log group and its name. */
   readonly address: string;
   readonly stream?: string | undefined;
   readonly logGroup?: string | undefined;
@@ -61,6 +64,8 @@ export interface EvidenceSource extends EvidenceFile, EventCounts {
   readonly range?: SourceRange;
   /** A sentence describing what could not be read. */
   readonly missing?: string | undefined;
+  /** Absent if no event is from that cache. */
+  readonly fromCache?: CachedPart | undefined;
   /** Whether these bytes, read as UTF-8, are the text that was decoded. */
   readonly decodedFromTheseBytes: boolean;
 }

@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { HumanError } from '../../sources/humanError';
 import { type NamedLog, streamOfRow } from '../input/namedLog';
-import type { EvidenceSource } from './manifest';
+import { countEvidenceEvents, type EvidenceSource } from './manifest';
 
 export interface SourceLocation extends Pick<EvidenceSource, 'address'> {
   /** What its copy is named after. */
@@ -12,7 +12,15 @@ export interface SourceLocation extends Pick<EvidenceSource, 'address'> {
 
 type SourceOrigin = Pick<
   EvidenceSource,
-  'stream' | 'logGroup' | 'arn' | 'whole' | 'complete' | 'excerpt' | 'range' | 'missing'
+  | 'stream'
+  | 'logGroup'
+  | 'arn'
+  | 'whole'
+  | 'complete'
+  | 'excerpt'
+  | 'range'
+  | 'missing'
+  | 'fromCache'
 >;
 
 /** A log's stored bytes and their origin. */
@@ -42,5 +50,8 @@ export function serialiseCache(cached: NamedLog): Omit<RawSource, keyof SourceLo
     const record = { logStreamName: streamOfRow(cached, row), message: cached.log.eventText(row) };
     return Buffer.from(`${JSON.stringify(record)}\n`);
   });
-  return { bytes: Buffer.concat(lines), complete: cached.input?.unread.length === 0 };
+  const rows = lines.map((_, row) => ({ log: 0, row }));
+  const { events, first, last } = countEvidenceEvents([cached], rows);
+  const complete = cached.input?.unread.length === 0;
+  return { bytes: Buffer.concat(lines), complete, fromCache: { events, first, last } };
 }

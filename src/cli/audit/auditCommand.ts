@@ -16,6 +16,7 @@ import { whereOption } from '../options/whereOption';
 import { subtractBaseline } from './alerts';
 import { checkpointExitCode } from './checkpointOption';
 import { auditCluster, auditInputs, validateAuditInputs } from './clusterAudit';
+import { EvidenceExport, evidenceOption, validateEvidence } from './evidenceOption';
 import { decideAuditOutcome } from './exitCode';
 import { renderVerdict } from './verdictText';
 import { renderAuditSarif } from './auditSarif';
@@ -49,6 +50,7 @@ export const auditCommand: CliCommand = {
       about: () => l10n.t('report only what is new since this SARIF file of an earlier audit'),
       selects: true,
     },
+    evidence: evidenceOption,
     local: localOption,
     ...auditInputs,
   },
@@ -77,6 +79,7 @@ export const auditCommand: CliCommand = {
           '--where selects findings for --format text and sarif; a report always covers its whole period',
         )
       : undefined) ??
+    validateEvidence(args) ??
     validateAuditInputs(args),
   async run(args, io) {
     const problems = new InputProblems(io);
@@ -85,7 +88,10 @@ export const auditCommand: CliCommand = {
     const earlier = stringValue(args, 'baseline');
     const stored = earlier === undefined ? undefined : await readBaseline(earlier, io);
     if (stored === null) return exitCodes.failed;
-    const audited = await auditCluster(args, io, problems, given.rules, stored);
+    const folder = stringValue(args, 'evidence');
+    const evidence = folder === undefined ? undefined : new EvidenceExport(folder, args, io);
+    if ((await evidence?.check()) === exitCodes.failed) return exitCodes.failed;
+    const audited = await auditCluster(args, io, problems, given.rules, stored, evidence?.sources);
     if (typeof audited === 'number') return audited;
     const { set, verdict, checkpoint, safety } = audited;
     const named = findNamedIncidents(args, verdict, io);
@@ -127,6 +133,7 @@ export const auditCommand: CliCommand = {
     } catch (error) {
       problems.reportChangedFile(error);
     }
+    if (evidence) problems.raise(await evidence.write(audited, given, outcome().exitCode));
     return outcome().exitCode;
   },
 };

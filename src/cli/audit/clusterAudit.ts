@@ -13,6 +13,7 @@ import { periodOptions, resolvePeriod } from '../input/periodOptions';
 import { diagnoseWhere, resolveSearch } from '../options/whereOption';
 import { baselineRefusal } from './alerts';
 import { checkpointOption, readCheckpointOption } from './checkpointOption';
+import type { EvidenceSources } from './evidenceSources';
 import type { StoredBaseline } from './sarifBaseline';
 import { overlapsLog } from '../../log/search/searchTimes';
 import { withLogEnd } from '../../log/search/noMatchExplainer';
@@ -44,6 +45,7 @@ export async function auditCluster(
   problems: InputProblems,
   rules: RuleSet,
   baseline?: StoredBaseline,
+  evidence?: EvidenceSources,
 ) {
   const verifying = await readCheckpointOption(args, io);
   if (verifying === undefined) return exitCodes.failed;
@@ -51,6 +53,7 @@ export async function auditCluster(
     isJudged: true,
     notesExpiry: true,
     checkpoint: verifying.tester?.saved.checkpoint,
+    onEntries: evidence?.add,
     onOpen: (files) => verifying.tester?.begin(files),
     onBatch: (file, batch) => verifying.tester?.add(file, batch),
   });

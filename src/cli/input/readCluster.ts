@@ -61,6 +61,8 @@ interface ReadingOptions {
   readonly last?: LastEvents | undefined;
   /** What the logs are compared with. */
   readonly checkpoint?: Checkpoint | undefined;
+  /** Receives the entries of a log group that is read whole. */
+  readonly onEntries?: ((group: string, entries: readonly StreamEvent[]) => void) | undefined;
 }
 
 /** Resolves operands to a cluster's logs. */
@@ -76,6 +78,7 @@ export async function openOperands(
     isJudged,
     notesExpiry,
     checkpoint,
+    onEntries,
   }: ReadingOptions = {},
 ): Promise<readonly LogFile[]> {
   const { groups, files } = await splitOperands(args, io, problems);
@@ -83,13 +86,17 @@ export async function openOperands(
   const couldCache = cache === undefined && checkpoint === undefined;
   const range = groups.length > 0 ? toMsRange(resolvePeriod(args, io).time) : allTime;
   const hasPeriod = range.from > allTime.from || range.to < allTime.to;
-  const onFetched = couldCache ? cacheHint(io, hasPeriod ? 1 : manyEvents) : undefined;
+  const hint = couldCache ? cacheHint(io, hasPeriod ? 1 : manyEvents) : undefined;
   const askedRange = notesExpiry ? range : undefined;
   const logOf = (group: string): LogFile => {
     // The lines of a client log are numbered from the start of their stream.
     const isOfHsms = parseGroupOperand(group).name.startsWith('cluster-');
     const isPartial =
       (hasPeriod || last !== undefined) && isOfHsms && cache === undefined && !needsHistory;
+    const onFetched = (entries: readonly StreamEvent[]): void => {
+      hint?.(entries.length);
+      onEntries?.(group, entries);
+    };
     return openGroupLog(
       group,
       args,
@@ -114,9 +121,9 @@ export async function openOperands(
 const manyEvents = 25_000;
 
 /** Returns a callback that suggests `--cache` once `least` events have been fetched. */
-function cacheHint(io: Io, least: number): (events: readonly StreamEvent[]) => void {
+function cacheHint(io: Io, least: number): (events: number) => void {
   let left = least;
-  return ({ length: events }) => {
+  return (events) => {
     if (left > 0 && events >= left)
       printNote(
         io,
@@ -148,7 +155,7 @@ export const recordOptions: Readonly<Record<string, CliOption>> = {
 
 interface LogSetOptions extends Pick<
   ReadingOptions,
-  'hasClients' | 'isJudged' | 'notesExpiry' | 'checkpoint'
+  'hasClients' | 'isJudged' | 'notesExpiry' | 'checkpoint' | 'onEntries'
 > {
   /** Receives the logs before they are read. */
   readonly onOpen?: (files: readonly LogFile[]) => void;

@@ -8,7 +8,7 @@ import type { FetchProgress, RangeFetch, UnreadRange } from './rangeFetch';
 export interface StreamEvent {
   readonly stream: StreamName;
   readonly event: StoredEvent;
-  /** Whether a cache has added it to the events that the service returned. */
+  /** Marks an event of `--cache` where it matters that the service did not return it. */
   readonly isCached?: true;
 }
 

@@ -4,7 +4,7 @@ import { type LogRow } from '../../../answers/input/namedLog';
 import { type EventOrder } from '../../../answers/input/timeline';
 import { hostSlicing, inSlices } from '../../../log/collections/slices';
 import { timelineOptionsOf } from '../../addresses/decodedAddress';
-import type { EventList } from '../../../answers/export/exportedEvents';
+import { type EventList, maxExportedEvents } from '../../../answers/export/exportedEvents';
 import { toExportSource } from '../../export/exportSource';
 import { HumanError } from '../../../sources/humanError';
 import { getActiveLog, type ActiveLog, type ChosenEvents, type LogContext } from '../activeLog';
@@ -133,12 +133,9 @@ export async function askForExportChoice(
   return isSelection ? { list: { sources, logs, events: selected }, isSelection } : all();
 }
 
-/** Exports are built in memory. */
-const maxEvents = 1_500_000;
-
 function listAllEvents(order: EventOrder, total: number): readonly LogRow[] {
   if (total === 0) throw new HumanError(vscode.l10n.t('There is no event to export here.'));
-  if (total > maxEvents) {
+  if (total > maxExportedEvents) {
     throw new HumanError(
       vscode.l10n.t(
         'More than 1.5 million events cannot be exported here. Narrow the search, or use cloudhsm-logs decode.',
