@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { byLevel, type Level, type Rule } from '../../cluster/findings/rules/rule';
 import { guidanceOf, ruleText } from '../../cluster/findings/rules/ruleWording';
-import type { Verdict } from '../../cluster/findings/verdict';
+import { isPartlyTested, type Verdict } from '../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../cluster/findings/wording/describedFinding';
 import type { EventRef } from '../../cluster/record/recordLog';
 import { groupBy } from '../../log/collections/maps';
@@ -52,7 +52,11 @@ export function buildSarifFindings(verdict: Verdict, alerts: readonly Alert[]): 
     return [sentence, why, part].filter((text) => text !== '').join(' ');
   };
   const warnings = [
-    ...notTested.map(({ rule, reason }) => l10n.t('Not tested: {0}. {1}', rule.id, reason)),
+    ...notTested.map((one) =>
+      isPartlyTested(verdict, one)
+        ? l10n.t('Tested only in part: {0}. {1}', one.rule.id, one.reason)
+        : l10n.t('Not tested: {0}. {1}', one.rule.id, one.reason),
+    ),
     ...notes,
     ...routineNotice(verdict),
   ];

@@ -5,7 +5,7 @@ import { groupIncidents } from '../../cluster/findings/incidentGroups';
 import { describeEndedExceptions } from '../../cluster/findings/wording/incidentFooter';
 import { isUrgent } from '../../cluster/findings/rules/rule';
 import { formatLevel } from '../../cluster/findings/rules/ruleWording';
-import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
+import { isPartlyTested, openIncidents, type Verdict } from '../../cluster/findings/verdict';
 import { formatFindingTotals } from '../../cluster/findings/wording/describedFinding';
 import type { Incident } from '../../cluster/findings/wording/incident';
 import { formatReview } from '../../cluster/findings/wording/incidentFooter';
@@ -69,14 +69,18 @@ export function renderVerdict(
     ...open.slice(0, 1).map((one) => l10n.t(hint, idOf(one))),
     l10n.t('For the full report with its evidence, use --format html.'),
   ];
+  // A rule that cannot be used is a mistake to correct, so it is never only counted.
+  const listed = verdict.notTested.filter(({ cause }) => !isBrief || cause !== 'log');
+  const partly = listed.filter((one) => isPartlyTested(whole, one));
   return joinBlocks([
     renderAuditHeader(verdict, style),
     open.length === 0 ? [style.wrap(none)] : [],
     ...groups,
     ...(isBrief ? [] : quietSections(verdict, style)),
-    // A rule that cannot be used is a mistake to correct, so it is never only counted.
+    notTestedLines(l10n.t('Tested only in part'), partly, style),
     notTestedLines(
-      verdict.notTested.filter(({ cause }) => !isBrief || cause !== 'log'),
+      l10n.t('Not tested'),
+      listed.filter((one) => !partly.includes(one)),
       style,
     ),
     end.map((line) => style.wrap(line)),
@@ -146,13 +150,13 @@ function quietSections(
   ];
 }
 
-function notTestedLines(notTested: Verdict['notTested'], style: TextStyle): Lines {
+function notTestedLines(title: string, notTested: Verdict['notTested'], style: TextStyle): Lines {
   const lines = Array.from(
     groupBy(notTested, ({ reason }) => reason),
     ([reason, own]) =>
       style.wrap(`${own.map(({ rule }) => rule.id).join(', ')}: ${reason}`, '  ', 4),
   );
-  return renderCountedSection(l10n.t('Not tested'), lines, style, notTested.length);
+  return renderCountedSection(title, lines, style, notTested.length);
 }
 
 export function renderCountedSection(

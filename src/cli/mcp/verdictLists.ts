@@ -3,7 +3,7 @@ import type { LogSet } from '../../answers/logSet/logSet';
 import { searchTextForEvent } from '../../answers/questions/events';
 import type { IncidentStep } from '../../cluster/findings/activity/wording';
 import { groupIncidents } from '../../cluster/findings/incidentGroups';
-import { openIncidents, type Verdict } from '../../cluster/findings/verdict';
+import { listUntestedReasons, openIncidents, type Verdict } from '../../cluster/findings/verdict';
 import { mapLazily, type LazyList } from '../../log/collections/lazyList';
 import { HumanError } from '../../sources/humanError';
 import { formatMoment } from '../terminal/moments';
@@ -22,10 +22,11 @@ export function verdictNotes(verdict: Verdict): readonly string[] {
  * @param wanted the id of the only incident to list
  */
 export function verdictLists(
-  { incidents, notTested, changes, routine }: Verdict,
+  verdict: Verdict,
   set: LogSet,
   wanted: string | undefined,
 ): Readonly<Record<string, LazyList<object>>> {
+  const { incidents, changes, routine } = verdict;
   const listed = incidents.filter(({ id }) => id === (wanted ?? id));
   if (wanted !== undefined && listed.length === 0)
     throw new HumanError(l10n.t('No incident has this id. Use one from overview.'));
@@ -45,7 +46,10 @@ export function verdictLists(
         ...{ moreFindings, why, innocent, advice },
       };
     }),
-    notTested: mapLazily(notTested, ({ rule, reason }) => ({ rule: rule.id, reason })),
+    notTested: mapLazily(listUntestedReasons(verdict), ({ rule, reason }) => ({
+      rule: rule.id,
+      reason,
+    })),
     changes: mapLazily(changes, (change) => ({ rule: change.rule.id, ...stepOf(change) })),
     routine: mapLazily(routine, ({ who, what, howOften, count, firstUsecs, lastUsecs }) => ({
       ...{ who, what, howOften, count },

@@ -227,6 +227,20 @@ export function summariseChanges(
   }));
 }
 
+/** Whether a rule of `notTested` has findings all the same, so that it is shown as tested in part. */
+export function isPartlyTested({ findings }: Verdict, { rule }: NotTested): boolean {
+  return findings.some((finding) => finding.rule.id === rule.id);
+}
+
+/** For one list of all these rules: the reason of each says if it was tested in part. */
+export function listUntestedReasons(verdict: Verdict): readonly NotTested[] {
+  return verdict.notTested.map((one) =>
+    isPartlyTested(verdict, one)
+      ? { ...one, reason: l10n.t('Tested only in part. {0}', one.reason) }
+      : one,
+  );
+}
+
 /** The rules that were tested and found nothing. */
 export function listPassedRules({ rules, findings, notTested }: Verdict): readonly Rule[] {
   const others = new Set([...findings, ...notTested].map(({ rule }) => rule.id));

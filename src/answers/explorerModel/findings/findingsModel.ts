@@ -2,7 +2,12 @@ import * as l10n from '@vscode/l10n';
 import { formatAssumptions } from '../../../cluster/findings/detect/assumptions/assumptions';
 import { groupIncidents } from '../../../cluster/findings/incidentGroups';
 import { ruleText } from '../../../cluster/findings/rules/ruleWording';
-import { summariseChanges, listPassedRules, type Verdict } from '../../../cluster/findings/verdict';
+import {
+  summariseChanges,
+  listPassedRules,
+  listUntestedReasons,
+  type Verdict,
+} from '../../../cluster/findings/verdict';
 import type { DescribedFinding } from '../../../cluster/findings/wording/describedFinding';
 import { isEmptySearch, searchedIncident } from '../../../log/search/search';
 import type { Steps } from '../../../log/collections/slices';
@@ -115,7 +120,7 @@ export class FindingsModel {
         routine: listed('routine', routine, (one) => buildRoutineRow(one, verdict.facts, format)),
         notTested: {
           total: count.rules(verdict.notTested.length),
-          items: buildUntestedRows(verdict.notTested),
+          items: buildUntestedRows(listUntestedReasons(verdict)),
           more: undefined,
         },
         lookedFor: { total: verdict.facts.unread.limit(passed), items: lookedFor, more: undefined },

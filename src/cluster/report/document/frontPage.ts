@@ -19,7 +19,7 @@ import { type DocumentFacts, isDated } from './documentFacts';
 import { buildIncidentLines } from './incidents';
 import { formatKeyCount } from './inventory';
 import { listUnloggedDays, isPartlyRead, describeLogIntegrity } from './logIntegrity';
-import { rulesTurnedOff, testedRules } from './rules';
+import { rulesTurnedOff, testedRules, untestedRules } from './rules';
 import { muted } from './wording';
 
 /** Printed heights, in rem. The verdict, the incidents and the HSMs share `page`. */
@@ -93,7 +93,7 @@ function describeNoIncidents(input: DocumentFacts): DocText {
   if (countPeriodEvents(input) === 0)
     return statement(lead, l10n.t('no HSM logged an event in this period.'));
   const tested = testedRules(verdict).length;
-  const untested = verdict.notTested.length;
+  const untested = untestedRules(verdict).length;
   const withoutInput = verdict.rulesWithoutInput.length;
   const off = rulesTurnedOff(verdict).length;
   const found = verdict.findings.some(({ level }) => isSerious(level))

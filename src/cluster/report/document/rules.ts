@@ -6,15 +6,22 @@ import { formatUtcDay } from '../../../log/time/moments';
 import { checkpointNotes } from '../../checkpoints/checkpointTest';
 import { formatAssumptions } from '../../findings/detect/assumptions/assumptions';
 import { bundledRules, type Rule } from '../../findings/rules/rule';
-import type { Verdict } from '../../findings/verdict';
+import { isPartlyTested, type Verdict } from '../../findings/verdict';
 import { listControls, type ReportTopic } from '../controls';
 import { listLimitations } from '../limits';
 import type { DocBlock, Inline, DocSection, SectionId } from './document';
 import type { DocumentFacts } from './documentFacts';
 import { column, heading, levelBadge, muted, note, buildDocTable } from './wording';
 
-export function testedRules({ rules, notTested }: Verdict): readonly Rule[] {
-  return rules.rules.filter(({ id }) => !notTested.some(({ rule }) => rule.id === id));
+/** The rules that were not tested at all. */
+export function untestedRules(verdict: Verdict): Verdict['notTested'] {
+  return verdict.notTested.filter((one) => !isPartlyTested(verdict, one));
+}
+
+/** Includes those that were tested in part. */
+export function testedRules(verdict: Verdict): readonly Rule[] {
+  const untested = untestedRules(verdict);
+  return verdict.rules.rules.filter(({ id }) => !untested.some(({ rule }) => rule.id === id));
 }
 
 /** The built-in rules that the rules file has turned off. */
@@ -45,6 +52,8 @@ export function buildNotTestedSection({ verdict, checkpoint }: DocumentFacts): D
       l10n.t(one.rule.title),
       one.reason,
     ]);
+  const untested = untestedRules(verdict);
+  const partly = verdict.notTested.filter((one) => !untested.includes(one));
   const times = { from: verdict.from, to: verdict.to, log: verdict.facts.record };
   const onFirstPage =
     checkpoint === undefined ? [] : checkpointNotes(checkpoint, times).slice(0, 1);
@@ -52,12 +61,13 @@ export function buildNotTestedSection({ verdict, checkpoint }: DocumentFacts): D
     id: 'not-tested',
     title: l10n.t('Not tested'),
     aside: pluralise(
-      verdict.notTested.length,
+      untested.length,
       '1 rule neither passed nor failed',
       '{0} rules neither passed nor failed',
     ),
     blocks: [
-      ...table(l10n.t('Rule'), verdict.notTested),
+      ...table(l10n.t('Rule'), untested),
+      ...table(l10n.t('Rules with findings, tested only in part'), partly),
       ...table(l10n.t('Other rules, which were not applied'), unapplied),
       ...verdict.notes.filter((one) => !onFirstPage.includes(one)).map(note),
       heading(l10n.t('What no audit log of CloudHSM records')),

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { listUntestedReasons } from '../../findings/verdict';
 import { groupBy } from '../../../log/collections/maps';
 import { usecsToSeconds } from '../../../log/time/units';
 import { formatHexRange } from '../../phrases';
@@ -193,7 +194,7 @@ function notTestedTable({ verdict }: TableFacts): ReportTable {
   return {
     name: 'notTested',
     columns: forms('rule', 'title', 'cause', 'reason'),
-    rows: verdict.notTested.map(({ rule, ...row }) => ({
+    rows: listUntestedReasons(verdict).map(({ rule, ...row }) => ({
       ...row,
       rule: rule.id,
       title: l10n.t(rule.title),

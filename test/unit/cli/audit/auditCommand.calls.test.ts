@@ -75,6 +75,32 @@ async function auditCalls(calls: readonly object[], ...rest: [SimulatedCluster?,
   );
 }
 
+describe('a rule that has a finding, although CloudTrail lacks some days @slow', () => {
+  const output = async (format: string) =>
+    (await runAudit([deleteBackupCall(10, 'backup-1')], ['--format', format])).stdout;
+
+  it('is listed as tested in part, apart from the rules that found nothing', async () => {
+    const text = await output('text');
+    assert.match(text, /^Tested only in part \(1\)\n {2}backup-deleted: The saved CloudTrail/m);
+    assert.match(text, /^Not tested \(\d+\)(?![^]*backup-deleted)[^]*backup-shared/m);
+    const [untested, partly] = (await output('md'))
+      .split('## Not tested')[1]!
+      .split('| Rules with findings, tested only in part |');
+    assert.doesNotMatch(untested!, /A backup was deleted/);
+    assert.match(partly!, /^.*\n.*\n\| A backup was deleted \| The saved CloudTrail/);
+  });
+
+  it('keeps its entry in JSON and SARIF, and says so there too', async () => {
+    const { untested } = parseAudit(await output('json'));
+    const partly = untested.filter(({ reason }) => reason.startsWith('Tested only in part. '));
+    assert.deepEqual(
+      partly.map(({ rule }) => rule),
+      ['backup-deleted'],
+    );
+    assert.match(await output('sarif'), /Tested only in part: backup-deleted\. The saved/);
+  });
+});
+
 describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
   it('show a share by a resource policy, and a clone', async () => {
     const Statement = { Effect: 'Allow', Principal: { AWS: ['444455556666'] } };
