@@ -151,7 +151,7 @@ describe('Verify Logs…', () => {
       return readFile(path.join(folder, `${name}-report.html`), 'utf8');
     };
     const unchanged = await report('used last time');
-    assert.match(unchanged, /2 events \([^)]*\) are unchanged since the checkpoint/);
+    assert.match(unchanged, /all 2 events, dated [^,]*, are unchanged since the checkpoint/);
     assert.match(
       unchanged,
       new RegExp(`<b>E1</b> ${stream}</p>|<td>${stream}</td><td class="number">2<`),

@@ -236,10 +236,7 @@ describe('exporting', () => {
     await writeFile(last, JSON.stringify({ ...checkpoint, made: '2026-03-20T00:00:00.000Z' }));
     await utimes(last, 0, 0);
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
-    assert.match(
-      notification,
-      /^showInformationMessage: This period is verified up to the checkpoint\./,
-    );
+    assert.match(notification, /^showInformationMessage: This period is verified\./);
     assert.match(await readFile(`${stem}-report-3.html`, 'utf8'), /unchanged since the checkpoint/);
   });
 

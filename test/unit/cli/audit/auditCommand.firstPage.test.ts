@@ -99,7 +99,8 @@ describe('the first page of a report on the sample', () => {
 
   it('leaves out certificate events, so that its figures agree @slow', async () => {
     const text = await firstPage(sample, [], checkpoint);
-    const [, unchangedCount] = /(\d+) events \(2 March – 17 April\) are unch/.exec(text) ?? [];
+    const [, unchangedCount] =
+      /all (\d+) events, dated 2 March – 17 April, are unch/.exec(text) ?? [];
     assert.match(text, new RegExp(` ${unchangedCount} events from 3 HSMs`));
   });
 
@@ -158,14 +159,25 @@ describe('the first page of a report on the sample', () => {
     }
   });
 
-  it('counts only the period’s verified events, and gives no count if the period splits a day @slow', async () => {
+  it('counts only the period’s verified events, and whole days if the period splits one @slow', async () => {
     const text = await firstPage(sample, ['--period', '2026-03'], checkpoint);
-    const [, unchangedCount] = /(\d+) events \(2–31 March\) are unchanged/.exec(text) ?? [];
+    const [, unchangedCount] = /all (\d+) events, dated 2–31 March, are unchanged/.exec(text) ?? [];
     assert.match(text, new RegExp(` ${unchangedCount} events from \\d HSMs`));
     assert.match(
       await firstPage(sample, ['--since', '2026-04-02T12:00Z'], checkpoint),
-      /its events \(2–17 April\) are unchanged/,
+      /all \d+ events on the days of this period, dated 2–17 April, are unchanged/,
     );
+  });
+
+  it('gives the share of the period that an early checkpoint verifies @slow', async () => {
+    const early = await checkpointOf(filterSample((time) => time < Date.parse('2026-03-09')));
+    const text = await firstPage(sample, ['--period', '2026-03'], early);
+    const claim = /verified only in part:\*\* (\d+) of (\d+) events \((\d+)%\), dated 2–8 March,/;
+    const [, part, whole, percent] = (claim.exec(text) ?? assert.fail(text)).map(Number);
+    assert.match(text, new RegExp(` ${whole} events from \\d HSMs`));
+    const week = await firstPage(sample, ['--until', '2026-03-09']);
+    assert.match(week, new RegExp(` ${part} events from \\d HSMs`));
+    assert.equal(percent, Math.floor((100 * part!) / whole!));
   });
 
   it('says if the log has changed only outside the period', async () => {

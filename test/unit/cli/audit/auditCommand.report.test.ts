@@ -59,7 +59,7 @@ describe('the first page of a report', () => {
     const page = firstPage(await report('md', story, checkpoint));
     assert.match(
       page,
-      /\*\*The log has no gaps:.*\n\n\*\*This period is verified up to the checkpoint:\*\* \d+ events \(.*\) are unchanged since/,
+      /\*\*The log has no gaps:.*\n\n\*\*This period is verified:\*\* all \d+ events, dated .*, are unchanged since/,
     );
     assert.match(page, /only if somebody else keeps it/);
     const failed = firstPage(await report('md', cut, checkpoint));

@@ -31,7 +31,7 @@ describe('audit --checkpoint', () => {
       assert.equal(code, 0);
       assert.match(
         stdout,
-        /too new to prove anything: [\d,]+ events are unchanged .* else keeps it/,
+        /too new to prove anything: all [\d,]+ events are unchanged .* else keeps it/,
       );
       assert.doesNotMatch(stdout, /Verified/);
     }

@@ -1,7 +1,5 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import * as os from 'node:os';
-import * as path from 'node:path';
 import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { cliCommands as allCommands } from '../../../../src/cli/commands';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
@@ -100,18 +98,14 @@ describe('a log group that is named by its ARN', () => {
     assert.ok(stdout.includes(createHash('sha256').update(text).digest('hex')));
   });
 
-  it('is verified by audit against CloudWatch, never against the cache @slow', async () => {
+  it('is verified by audit with all of its streams @slow', async () => {
     const files = { 'kept.json': (await run('checkpoint', arn)).stdout };
     const args = ['audit', '--checkpoint', 'kept.json', arn, '--endpoint', endpoint.url];
     const audit = (...more: readonly string[]) =>
       runCommand([...args, ...more], files, { identify: () => undefined });
-    const { code, stdout, stderr } = await audit(
-      '--cache',
-      path.join(os.tmpdir(), 'cloudhsm-unused-cache'),
-    );
+    const { code, stdout, stderr } = await audit();
     assert.equal(code, 0, stderr);
-    assert.match(stdout, /prove anything: \d+ events are unchanged/);
-    assert.match(stderr, /the cache is not used/);
+    assert.match(stdout, /prove anything: all \d+ events are unchanged/);
     assert.equal((await audit('--stream', hsms[0]!.name)).code, 2);
   });
 

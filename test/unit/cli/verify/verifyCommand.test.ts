@@ -239,6 +239,19 @@ describe('verify', () => {
       }
     });
 
+    it('reads the evidence of 0.15.2, and verifies against it and its checkpoint', async () => {
+      const folder = 'test/fixtures/released/evidence-0.15.2';
+      for (const [logs, against] of [
+        [log, folder],
+        [log, `${folder}/checkpoint.json`],
+        [folder, log],
+      ] as const) {
+        const { code, stdout, stderr } = await runOnDisk(['verify', logs, '--against', against]);
+        assert.deepEqual([code, stderr], [0, '']);
+        assert.match(stdout, /^Events: 4 same\.$/m);
+      }
+    });
+
     it('verifies against a checkpoint of 0.12.0, and reads its cluster, predecessor and retention', async () => {
       const against = 'test/fixtures/released/checkpoint-0.12.0.json';
       const { code, stdout } = await runOnDisk(['verify', log, '--against', against]);
@@ -313,7 +326,7 @@ describe('verify', () => {
         await report('event'),
         /only in part:.* lacks 1 earlier event of hsm-a4tz\w+ \(2 March/,
       );
-      assert.match(await report('end'), /no gaps:.*\n\n.*is verified up to the checkpoint/);
+      assert.match(await report('end'), /no gaps:.*\n\n.*only in part:(?!.* lacks )/);
       const { stdout } = await runCommand(['verify', 'logs', '--against', 'event'], files);
       assert.match(stdout, /checkpoint lacks are not verified: 1 \(hsm-a4tzqk7wnme, 2026-03-02\)/);
     });

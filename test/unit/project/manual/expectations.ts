@@ -278,8 +278,7 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
     writes('cloudhsm-rules.json', /b5c0[^]*Your name/),
   'cloudhsm-logs audit --sample --rules cloudhsm-rules.json --checkpoint checkpoint.json --format html -o report.html':
     writes('report.html', /Planned transfer[^]*checkpoint\.json/),
-  'cloudhsm-logs audit cluster-production2 --period 2026-Q1 --rules cloudhsm-rules.json --checkpoint last.json --format html -o q1.html':
-    writes('q1.html', /payments_app exported key[^]*last\.json/),
+  'cloudhsm-logs audit exported/ --period 2026-Q1 --evidence q1': writes('q1/report.html', report),
   'cloudhsm-logs audit cluster-production2 --cache cache --format sarif -o baseline.sarif': writes(
     'baseline.sarif',
     /"ruleId": "key-exported"/,
@@ -299,10 +298,6 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
   'cloudhsm-logs check --shapes exported/': prints(/^known-opcodes: holds, 809 of 809/m),
 
   'cloudhsm-logs checkpoint --sample -o checkpoint.json': writes('checkpoint.json', checkpoint),
-  'cloudhsm-logs checkpoint cluster-production2 --previous last.json -o next.json': writes(
-    'next.json',
-    checkpoint,
-  ),
   'cloudhsm-logs checkpoint cluster-abcdefghijk -o monday.json': writes('monday.json', checkpoint),
   'cloudhsm-logs verify cluster-abcdefghijk --against monday.json': prints(/^Events: 889 same\.$/m),
   'cloudhsm-logs checkpoint cluster-abcdefghijk --previous monday.json -o tuesday.json': writes(

@@ -9,10 +9,11 @@ import {
   sampleClusterName,
   userListFile,
 } from '../../../../src/sources/sample/sampleFiles';
+import { dayMs } from '../../../../src/log/time/units';
 import type { StoredEvent } from '../../../../src/sources/model/logGroup';
 import type { StoredTrailEvent } from '../../../endpoint/surroundings';
 import { kmsCall } from '../../../fixtures/listings';
-import { fillWithRecipes, refusedClientLog } from '../../../fixtures/manualScenes';
+import { fillWithRecipes, readingTimeMs, refusedClientLog } from '../../../fixtures/manualScenes';
 import { linesOf, readPage } from './examples';
 import type { Reader } from './reader';
 
@@ -88,7 +89,28 @@ async function prepareRecipes(reader: Reader): Promise<void> {
   reader.endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
   fillWithRecipes(reader.endpoint, drill());
   reader.save('cloudhsm-rules.json', '{}');
-  await reader.run('cloudhsm-logs checkpoint cluster-production2 -o last.json');
+  await prepareQuarter(reader);
+}
+
+/** A cluster with a retention of 30 days, a cache, and a checkpoint of 1 April. */
+async function prepareQuarter(reader: Reader): Promise<void> {
+  const { store } = reader.endpoint;
+  const id = 'cluster-treasury234';
+  const logGroup = `/aws/cloudhsm/${id}`;
+  const nightMs = Date.UTC(2026, 3, 1, 3);
+  const deliver = (from: number, to: number): void => {
+    for (const { name, events } of streams) {
+      const own = events.filter(({ timestamp }) => timestamp >= from && timestamp < to);
+      if (own.length > 0) store.seed(logGroup, name, own);
+    }
+  };
+  deliver(0, nightMs);
+  const group = store.group(logGroup);
+  group.retentionInDays = 30;
+  await reader.run(`cloudhsm-logs checkpoint ${id} -o april.json`, { nowMs: () => nightMs });
+  deliver(nightMs, Infinity);
+  await reader.run(`cloudhsm-logs summary ${id} --cache /var/lib/cloudhsm/cache`);
+  for (const { events } of group.streams.values()) events.expire(readingTimeMs - 30 * dayMs);
 }
 
 /** Except in the recipes, each cluster that the page names has the sample's log. */

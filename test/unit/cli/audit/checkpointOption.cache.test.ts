@@ -1,0 +1,152 @@
+import assert from 'node:assert/strict';
+import { logGroup } from '../../../fixtures/containers/storedEvents';
+import { type Outcome, runOnDisk } from '../fakeIo';
+import { ExpiringGroup, hsms } from './expiringGroup';
+
+const [first, second, third] = hsms;
+const nights = [9, 18, 27];
+
+function assertOutcome({ code, stdout, stderr }: Outcome, wanted: number, pattern: RegExp): void {
+  assert.match(stdout, pattern, stdout + stderr);
+  assert.equal(code, wanted, stdout + stderr);
+}
+
+describe('a log group of which two thirds have expired @slow', () => {
+  let group: ExpiringGroup;
+  beforeEach(async () => {
+    group = await ExpiringGroup.start();
+    await group.writeCheckpoints(...nights);
+  });
+  afterEach(() => group.stop());
+
+  /** On day 30, so that the days before 20 have expired. The checkpoint has all of the period. */
+  const audit = (...args: readonly string[]) => {
+    group.goTo(30);
+    return group.auditWithCache('--since', '2026-03-01', '--until', '2026-03-28', ...args);
+  };
+
+  describe('audited with its cache and a checkpoint', () => {
+    it('is verified as a whole, and its cache is brought up to date', async () => {
+      await group.fillCache(nights);
+      const outcome = await audit();
+      assertOutcome(outcome, 0, /^Verified: all 162 events are unchanged/m);
+      assert.match(outcome.stdout, /^Expired events that were read from the cache: 120\.$/m);
+      assertOutcome(await runOnDisk(['summary', group.pathOf('cache')]), 0, /^Events +180$/m);
+    });
+
+    it('is verified only in part without the cache', async () => {
+      group.goTo(30);
+      const outcome = await group.audit('--since', '2026-03-01', '--until', '2026-03-28');
+      assertOutcome(outcome, 0, /^Verified in part: 42 of 162 events \(25%\) are unchanged/m);
+    });
+
+    it('reports what CloudWatch has lost, once, although the cache has it', async () => {
+      await group.fillCache(nights);
+      for (const hsm of hsms) group.remove(hsm, 0, 22);
+      const outcome = await audit();
+      assertOutcome(outcome, 1, /4 events of hsm-a+ are gone \(2026-03-21 to 2026-03-22,/);
+      assert.doesNotMatch(outcome.stdout, /that the cache has/);
+    });
+
+    it('reports an end that was cut after the checkpoint', async () => {
+      await group.fillCache([...nights, 30]);
+      group.remove(first, 28, 40);
+      const lost = /CloudWatch has lost 4 events of hsm-a+ that the cache has \(2026-03-29 to/;
+      assertOutcome(await audit(), 1, lost);
+      const claim = /changed outside this period:\*\* events in CloudWatch differ from the cache/;
+      assertOutcome(await audit('--format', 'md'), 1, claim);
+    });
+
+    it('reports an edit after the checkpoint every time, and keeps the original', async () => {
+      await group.fillCache([...nights, 29]);
+      group.edit(second, 28);
+      const edit = /CloudWatch and the cache differ in 1 event of hsm-b+ \(2026-03-29\)/;
+      assertOutcome(await audit(), 1, edit);
+      assertOutcome(await audit(), 1, edit);
+      const { stdout } = await runOnDisk(['decode', group.pathOf('cache'), '--format', 'ndjson']);
+      assert.deepEqual([stdout.split('\n').length - 1, stdout.includes('singer')], [180, false]);
+    });
+
+    it('takes an expired event from CloudWatch for as long as that has it', async () => {
+      await group.fillCache(nights);
+      group.edit(first, 19);
+      group.goTo(30, 18);
+      assertOutcome(await group.auditWithCache(), 1, /hsm-a+ has changed \(2026-03-20,/);
+    });
+
+    it('does not take the events of a stream that cannot be read for lost', async () => {
+      await group.fillCache([...nights, 30]);
+      group.endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+      group.endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'FilterLogEvents' });
+      const { code, stdout } = await audit();
+      assert.equal(code, 2);
+      assert.doesNotMatch(stdout, /Verified|has lost|are gone/);
+    });
+
+    const forgeries: Readonly<Record<string, readonly [() => void, RegExp]>> = {
+      'an edited event': [() => group.edit(first, 5), /hsm-a+ has changed \(2026-03-06,/],
+      'a removed day': [() => group.remove(second, 5, 6), /2 events of hsm-b+ are gone/],
+      'a removed HSM': [() => group.remove(third, 0, 20), /32 events of hsm-c+ are gone/],
+    };
+    for (const [name, [forge, pattern]] of Object.entries(forgeries)) {
+      it(`reports ${name} in the expired part of the cache`, async () => {
+        forge();
+        await group.fillCache(nights);
+        group.restore();
+        assertOutcome(await audit(), 1, pattern);
+      });
+    }
+
+    const partialCaches: Readonly<Record<string, readonly [() => Promise<void>, number]>> = {
+      'was started late': [() => group.fillCache([27]), 60],
+      'was not filled for a while': [() => group.fillCache([9, 27]), 114],
+      'has only one stream': [() => group.fillCache(nights, '--stream', first), 82],
+      'does not exist yet': [() => Promise.resolve(), 42],
+    };
+    for (const [name, [fill, verified]] of Object.entries(partialCaches)) {
+      it(`is verified in part, twice, if the cache ${name}`, async () => {
+        await fill();
+        const share = new RegExp(`^Verified in part: ${verified} of 162 events`, 'm');
+        assertOutcome(await audit(), 0, share);
+        assertOutcome(await audit(), 0, share);
+      });
+    }
+
+    it('is unchanged after its retention was raised', async () => {
+      await group.fillCache(nights);
+      group.retentionDays = 365;
+      group.goTo(30, 20);
+      assertOutcome(await group.auditWithCache('--until', '2026-03-28'), 0, /^Verified: all 162/m);
+    });
+  });
+
+  describe('with a copy beside it', () => {
+    it('is verified as a whole, since the copy has the expired events', async () => {
+      const files = group.saveFiles(30);
+      group.goTo(30);
+      assertOutcome(await group.audit(files, '--until', '2026-03-28'), 0, /^Verified: all 162/m);
+    });
+
+    it('fails audit, verify and checkpoint if CloudWatch has lost a day that the copy has', async () => {
+      await group.fillCache(nights);
+      const copies = [group.saveFiles(30), group.pathOf('cache')];
+      const checkpoint = group.pathOf('checkpoint.json');
+      group.remove(first, 22, 23);
+      group.goTo(30);
+      for (const copy of copies) {
+        assertOutcome(await group.audit(copy), 1, /2 events of hsm-a+ are gone \(2026-03-23,/);
+        const verified = await runOnDisk(['verify', logGroup, copy, '--against', checkpoint]);
+        assertOutcome(verified, 1, /160 same, 2 missing/);
+        const renewed = await runOnDisk(['checkpoint', logGroup, copy, '--previous', checkpoint]);
+        assert.equal(renewed.code, 1);
+      }
+    });
+
+    it('fails if CloudWatch has lost everything', async () => {
+      const files = group.saveFiles(30);
+      for (const hsm of hsms) group.remove(hsm, 0, 40);
+      group.goTo(30);
+      assertOutcome(await group.audit(files), 1, /14 events of hsm-a+ are gone/);
+    });
+  });
+});

@@ -1,0 +1,126 @@
+import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import type { EvidenceManifest } from '../../../../src/answers/export/manifest';
+import { cliCommands } from '../../../../src/cli/commands';
+import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
+import { logGroup } from '../../../fixtures/containers/storedEvents';
+import { runOnDisk } from '../fakeIo';
+import { ExpiringGroup, hsms } from './expiringGroup';
+
+const [first] = hsms;
+
+describe('audit --evidence @slow', () => {
+  let group: ExpiringGroup;
+  let folder: string;
+  beforeEach(async () => {
+    group = await ExpiringGroup.start();
+    folder = group.pathOf('evidence');
+  });
+  afterEach(() => group.stop());
+
+  const read = (name: string): string => readFileSync(group.pathOf('evidence', name), 'utf8');
+
+  /** Checks that the checksums are right, and cover every other file. */
+  function readManifest(): EvidenceManifest {
+    const sums = readdirSync(folder)
+      .filter((name) => name !== 'SHA256SUMS')
+      .map((name) => `${createHash('sha256').update(read(name)).digest('hex')}  ${name}`);
+    assert.deepEqual(read('SHA256SUMS').trimEnd().split('\n').sort(), sums.sort());
+    return JSON.parse(read('manifest.json')) as EvidenceManifest;
+  }
+
+  it('copies files byte for byte, names their gaps, and decodes only the period', async () => {
+    group.remove(first, 3, 4);
+    const files = group.saveFiles(10);
+    mkdirSync(folder);
+    const { code } = await runOnDisk([
+      'audit',
+      files,
+      '--since',
+      '2026-03-09',
+      '--evidence',
+      folder,
+    ]);
+    assert.equal(code, 0);
+    const { sources, decoded } = readManifest();
+    assert.deepEqual(
+      sources.map(({ file }) => read(file)),
+      hsms.map((hsm) => readFileSync(group.pathOf('files', `${hsm}.log`), 'utf8')),
+    );
+    assert.deepEqual(
+      sources.map(({ complete, gaps, fromCache }) => [complete, gaps?.[0]?.count, fromCache]),
+      [
+        [false, 2, undefined],
+        [true, undefined, undefined],
+        [true, undefined, undefined],
+      ],
+    );
+    assert.deepEqual([decoded.events, read('events.ndjson').split('\n').length - 1], [12, 12]);
+  });
+
+  it('has each stream of a log group, its cached part, and the verdict of the audit', async () => {
+    await group.writeCheckpoints(9, 18);
+    await group.fillCache([9, 18]);
+    group.edit(first, 15);
+    group.goTo(20);
+    assert.equal((await group.auditWithCache('--evidence', folder)).code, 1);
+    const [source, ...others] = readManifest().sources;
+    assert.deepEqual(
+      [source?.file, source?.logGroup, source?.events, others.length],
+      [`source-1-${first}.hsmaudit`, logGroup, 40, 2],
+    );
+    assert.deepEqual(source?.fromCache, {
+      events: 20,
+      first: '2026-03-01T06:00:00.000000Z',
+      last: '2026-03-10T18:00:00.000000Z',
+    });
+    assert.match(read(source.file), /singer/);
+    assert.match(read('report.html'), /The log has changed:/);
+    assert.match(read('README.txt'), /"fromCache"/);
+    assert.equal((await runOnDisk(['verify', logGroup, '--against', folder])).code, 0);
+  });
+
+  it('says that all events are from the cache if CloudWatch was not compared with it', async () => {
+    await group.fillCache([9]);
+    const cache = group.pathOf('cache');
+    for (const input of [[cache], [logGroup, '--no-cloudtrail', '--cache', cache]]) {
+      const target = group.pathOf(`evidence-${input.length}`);
+      assert.equal((await runOnDisk(['audit', ...input, '--evidence', target])).code, 0);
+      const text = readFileSync(`${target}/manifest.json`, 'utf8');
+      const { sources } = JSON.parse(text) as EvidenceManifest;
+      assert.equal(
+        sources.reduce((sum, { fromCache }) => sum + (fromCache?.events ?? 0), 0),
+        54,
+      );
+    }
+  });
+
+  it('refuses a folder that is not empty before it asks AWS', async () => {
+    mkdirSync(folder);
+    writeFileSync(group.pathOf('evidence', 'report.html'), 'signed');
+    const { code, stderr } = await runOnDisk(['audit', logGroup, '--evidence', folder]);
+    assert.deepEqual([code, group.endpoint.requests.length], [2, 0]);
+    assert.match(stderr, /No evidence was written to .*: it is not empty/);
+    assert.deepEqual([readdirSync(folder), read('report.html')], [['report.html'], 'signed']);
+  });
+
+  it('writes nothing if a log could not be read', async () => {
+    const operands = [group.saveFiles(10), group.pathOf('absent.log')];
+    const { code, stderr } = await runOnDisk(['audit', ...operands, '--evidence', folder]);
+    assert.deepEqual([code, existsSync(folder)], [2, false]);
+    assert.match(stderr, /No evidence was written to .*: the audit failed/);
+  });
+
+  it('refuses a pipe, a search, and an output file among the evidence', async () => {
+    const { code, stderr } = await runOnDisk(['audit', '-', '--evidence', folder]);
+    assert.equal(code, 2);
+    assert.match(stderr, /a pipe cannot be copied/);
+    const refusal = (...args: readonly string[]): string =>
+      JSON.stringify(
+        parseCommandLine(['audit', 'a.log', '--evidence', 'q1', ...args], cliCommands),
+      );
+    assert.match(refusal('--where', 'failed'), /leave out --where/);
+    assert.match(refusal('-o', 'q1/report.html'), /needs a folder of its own/);
+  });
+});
