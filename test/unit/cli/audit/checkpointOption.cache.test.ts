@@ -112,6 +112,19 @@ describe('a log group of which two thirds have expired @slow', () => {
       });
     }
 
+    it('has the same finding for a lapse of the cache as without the checkpoint', async () => {
+      await group.fillCache([9]);
+      group.goTo(30);
+      const lapse = /^.*expired.*\[not-audited\]$/m;
+      const verified = await group.auditWithCache();
+      assertOutcome(verified, 0, lapse);
+      const plain = ['audit', logGroup, '--no-cloudtrail', '--cache', group.pathOf('cache')];
+      assert.equal(
+        lapse.exec((await runOnDisk(plain)).stdout)?.[0],
+        lapse.exec(verified.stdout)?.[0],
+      );
+    });
+
     it('is unchanged after its retention was raised', async () => {
       await group.fillCache(nights);
       group.retentionDays = 365;
