@@ -176,7 +176,7 @@ function buildSegments(
         const hsm = wanted === 'missing' ? undefined : hsms.get(first.boot.hsm ?? '');
         const to = Math.min(
           (last.day + 1) * dayUsecs,
-          msToUsecs(checkpoint?.madeAtMs ?? 0),
+          first.isOfCache ? Infinity : msToUsecs(checkpoint?.madeAtMs ?? 0),
           hsm?.lastUsecs ?? Infinity,
         );
         return {
@@ -217,5 +217,5 @@ function buildSegments(
     ...compared('missing', 'gap'),
     ...compared('changed', 'changed'),
   ];
-  return all.filter(({ to }) => to >= beginUsecs);
+  return all.filter(({ from, to }) => to >= beginUsecs && from < facts.toUsecs);
 }

@@ -220,8 +220,14 @@ export function claimVerification(input: VerifiedFacts): Claim {
     '. ',
   );
   if (isTooNew(test)) return [formatTooNew(), clause];
-  if (verified === total) return [l10n.t('This period is verified:'), clause, true];
-  return [l10n.t('This period was verified only in part:'), clause];
+  if (verified < total) return [l10n.t('This period was verified only in part:'), clause];
+  const isShort = [times.log.firstUsecs - times.from, times.to - times.log.lastUsecs].some(
+    (unlogged) => Number.isFinite(unlogged) && unlogged > dayUsecs,
+  );
+  const lead = isShort
+    ? l10n.t('The logged part of this period is verified:')
+    : l10n.t('This period is verified:');
+  return [lead, clause, true];
 }
 
 function countEvents(ranges: readonly ComparedRange[], wanted: ComparedRange['verdict']): number {

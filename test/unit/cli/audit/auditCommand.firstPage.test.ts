@@ -180,6 +180,13 @@ describe('the first page of a report on the sample', () => {
     assert.equal(percent, Math.floor((100 * part!) / whole!));
   });
 
+  it('does not call a period verified of which the log has only a part @slow', async () => {
+    assert.match(
+      await firstPage(sample, ['--period', '2026-Q1'], checkpoint),
+      /\*\*The logged part of this period is verified:\*\* all \d+ events, dated 2–31 March,/,
+    );
+  });
+
   it('says if the log has changed only outside the period', async () => {
     const cut = { ...sample, ...filterSample((time) => time < Date.parse('2026-04-10')) };
     assert.match(

@@ -34,6 +34,13 @@ describe('a log group of which two thirds have expired @slow', () => {
       assertOutcome(await runOnDisk(['summary', group.pathOf('cache')]), 0, /^Events +180$/m);
     });
 
+    it('shows no unverified events in the chart of a verified period', async () => {
+      await group.fillCache(nights);
+      const { stdout } = await audit('--format', 'html');
+      assert.match(stdout, /Unchanged since the checkpoint/);
+      assert.doesNotMatch(stdout, /class="events" style="left:(?!0\.0%)/);
+    });
+
     it('is verified only in part without the cache', async () => {
       group.goTo(30);
       const outcome = await group.audit('--since', '2026-03-01', '--until', '2026-03-28');
