@@ -1,7 +1,6 @@
 /** Says what the folder of `--cache` lacks, in the same words with and without the service. */
 import * as l10n from '@vscode/l10n';
 import { formatSome } from '../../cluster/phrases';
-import type { LapsedTime } from '../../cluster/record/lapses';
 import type { ExpiredTime } from '../../cluster/record/recordLog';
 import { distinct } from '../../cluster/series';
 import { printable } from '../../log/text/printable';
@@ -108,7 +107,7 @@ export function formatStreams(names: readonly string[]): string {
   );
 }
 
-export function toExpiredTime({ stream: hsm, gap, lastSequence, ...range }: Lapse): LapsedTime {
+export function toExpiredTime({ stream: hsm, gap, lastSequence, ...range }: Lapse): ExpiredTime {
   const inGapUsecs = gap && msToUsecs((gap.from + gap.to) / 2);
   return { hsm, lastSequence, ...toUsecsRange(range), inGapUsecs, isLapse: true };
 }

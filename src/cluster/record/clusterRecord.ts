@@ -155,10 +155,6 @@ export class ClusterRecord {
     ]));
   }
 
-  get lacksNumbers(): boolean {
-    return this.blind.whyUnproven() === 'no-sequence';
-  }
-
   /** Whether an HSM is only guessed from the events of one file. It may be of another cluster. */
   isGuessed(hsm: string): boolean {
     return this.replay.guessed.has(hsm);

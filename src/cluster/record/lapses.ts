@@ -6,15 +6,6 @@ import type { BlindStretch } from './blindStretches';
 import type { ExpiredTime, RecordLog } from './recordLog';
 import type { Hsm, HsmGap } from './tables/hsms';
 
-/** A time whose events expired before a cache had fetched them. */
-export interface LapsedTime extends ExpiredTime {
-  readonly isLapse: true;
-}
-
-export function isLapse(time: ExpiredTime): time is LapsedTime {
-  return 'isLapse' in time;
-}
-
 /** Whether a gap was left by events that are known not to have been read. */
 export function isGapOf(
   { hsm, from, inGapUsecs = NaN, lastSequence }: ExpiredTime,
@@ -36,7 +27,7 @@ export function findLapseStretches(
 ): readonly BlindStretch[] {
   // Each log of a log group has the lapses of all its streams.
   const marked = [...new Set(logs.map(({ expired }) => expired))].flatMap((all = []) =>
-    all.filter(isLapse),
+    all.filter(({ isLapse }) => isLapse),
   );
   return [...groupBy(marked, ({ hsm, from }) => `${hsm} ${from}`).values()].flatMap(([lapse]) => {
     const hsm = hsms.find(({ name }) => name === lapse.hsm);

@@ -46,6 +46,8 @@ export interface ExpiredTime extends UsecsRange {
   readonly lastSequence?: bigint | undefined;
   /** Whether the time ends with the deletion of the HSM's stream. */
   readonly isDeletion?: boolean;
+  /** Whether the events expired before a cache had fetched them. */
+  readonly isLapse?: boolean;
 }
 
 /** An event as one number: its log in the high 21 bits, its row in the low 32. */

@@ -83,10 +83,12 @@ function faultsOf(facts: RecordFacts): readonly Fault[] {
 }
 
 /** Whether some of the input was not loaded, read or understood. */
-export function isPartlyRead({ facts, files }: DocumentFacts): boolean {
-  return (
-    facts.isPart || faultsOf(facts).length > 0 || files.some(({ unread }) => unread.length > 0)
-  );
+export function isPartlyRead({ facts }: DocumentFacts): boolean {
+  return facts.isPart || faultsOf(facts).length > 0 || hasUnreadFile(facts);
+}
+
+function hasUnreadFile({ blind }: RecordFacts): boolean {
+  return blind.causedBy('unread-file').length > 0;
 }
 
 /** Reports the faults, even reviewed or excepted ones, because a review does not make events readable. */
@@ -116,14 +118,16 @@ function claimGaps({ facts }: DocumentFacts): Claim | undefined {
     ];
   }
   const doubt = l10n.t('The log may be incomplete:');
-  if (facts.record.lacksNumbers)
+  if (facts.blind.whyUnproven(facts.fromUsecs, facts.endUsecs) === 'no-sequence')
     return [doubt, l10n.t('missing events cannot be counted without sequence numbers')];
+  if (facts.blind.hasLapse(facts.fromUsecs, facts.toUsecs - 1))
+    return [doubt, l10n.t('the events that expired cannot be counted')];
   if (!facts.record.isMixed) return undefined;
   return [doubt, l10n.t('missing events cannot be counted, because the HSMs cannot be told apart')];
 }
 
-function claimPartialRead({ facts, files }: DocumentFacts): Claim | undefined {
-  if (!facts.isPart && files.every(({ unread }) => unread.length === 0)) return undefined;
+function claimPartialRead({ facts }: DocumentFacts): Claim | undefined {
+  if (!facts.isPart && !hasUnreadFile(facts)) return undefined;
   return [
     l10n.t('The log was read only in part:'),
     l10n.t('no sequence number is missing in that part'),

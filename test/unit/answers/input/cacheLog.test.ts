@@ -83,6 +83,14 @@ describe('a cache as an input', () => {
     assert.doesNotMatch((await state('--at', '2026-02-28T12:00:00Z')).stdout, /expired/);
   });
 
+  it('is not called gapless in a report if the lapse of an HSM is followed by no event', async () => {
+    addFixture('cache-0.7.0');
+    // This is the one stream whose lapse has left a gap.
+    for (const stream of files(/9a1c01ff\w+$/)) fs.rmSync(stream, { recursive: true });
+    const { stdout } = await runOnDisk(['audit', folder.path, '--format', 'md']);
+    assert.match(stdout, /may be incomplete:\S* the events that expired cannot be counted/);
+  });
+
   for (const [what, damage] of [
     [
       'a changed text file',

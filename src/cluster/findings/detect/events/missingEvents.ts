@@ -1,7 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import { formatInteger } from '../../../../log/text/quantities';
-import { isGapOf, isLapse } from '../../../record/lapses';
+import { isGapOf } from '../../../record/lapses';
 import { type EventRef, logOf } from '../../../record/recordLog';
 import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
@@ -46,7 +46,7 @@ export const gapsInLogs: Detector<GapRow> = {
   needs: ['whole log', 'sequence numbers', 'separate HSMs'],
   *find(context) {
     const { record, toUsecs: end, unreadFromUsecs } = context.facts;
-    const expired = record.logs.flatMap((log) => log.expired ?? []).filter((one) => !isLapse(one));
+    const expired = record.logs.flatMap((log) => log.expired ?? []).filter((one) => !one.isLapse);
     const lapsed = yield* context.shared(findLapsedGaps);
     const isUnread = (gap: HsmGap): boolean =>
       gap.isBeginning ||
