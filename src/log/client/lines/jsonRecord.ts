@@ -64,7 +64,8 @@ export interface RecordMember {
   readonly isString: boolean;
   /** Whether it is in an array. */
   readonly isListed: boolean;
-  readonly isSecret: boolean;
+  /** Slow, so ask it only of a member that would be shown. */
+  readonly isSecret: () => boolean;
   /** 0 for the record's own members. */
   readonly depth: number;
   /** Whether it has the role of a message, but is the body of a request or a response, or is in one. */
@@ -108,7 +109,7 @@ const openTelemetryLevel = /^severity_?(?:text|number)$/;
 export function parseJsonRecord(json: string): JsonRecord {
   const textOf = ({ start, end }: JsonNode): string => json.slice(start, end);
   const tree = parseJsonTree(json);
-  const secrets = new Set(findSecretValues(json, tree));
+  let secrets: ReadonlySet<JsonNode> | undefined;
 
   function read(node: JsonNode): JsonRecord {
     const record: JsonRecord = { text: textOf(node), members: [], nested: [] };
@@ -135,7 +136,7 @@ export function parseJsonRecord(json: string): JsonRecord {
       kind === 'string' || (kind === 'literal' && isUnquotedLine(json, start, node.end));
     if (isString || kind === 'literal') {
       const value = textOf(node);
-      const isSecret = secrets.has(node);
+      const isSecret = () => (secrets ??= new Set(findSecretValues(json, tree))).has(node);
       record.members.push({ name, role, value, start, isString, isListed, isSecret, depth });
     }
     let meanings: MeaningsBeside | undefined;
@@ -196,7 +197,7 @@ export function parseJsonRecord(json: string): JsonRecord {
 
 /** Whether it is a sentence about the HSM that its name alone would keep from being shown. */
 function mayBeReason({ role, value, isString, isSecret }: RecordMember): boolean {
-  if (!isString || isSecret || !hsmInSentence.test(value)) return false;
+  if (!isString || !hsmInSentence.test(value) || isSecret()) return false;
   return role === undefined || (role === 'body' && isErrorText(value));
 }
 
@@ -325,7 +326,7 @@ export function findMainMessage({ members }: JsonRecord): RecordMember | undefin
     own[0] ??
     members.find(
       ({ role, isString, isSecret, isInRequest }) =>
-        isString && !isSecret && !isInRequest && (role === 'line' || role === 'message'),
+        isString && !isInRequest && (role === 'line' || role === 'message') && !isSecret(),
     )
   );
 }

@@ -61,10 +61,14 @@ function readText({ value, isInRequest }: RecordMember): string {
 }
 
 function isShown(member: RecordMember, main: RecordMember | undefined): boolean {
-  const { name, role, value, depth, isListed } = member;
+  if (member === main) return true;
   // Apart from its name or option, a password would not be masked.
-  if (member.isSecret && member !== main) return isFromClient(member);
-  if (member === main || isAboutClient(member)) return true;
+  return isWorthShowing(member, main) && (!member.isSecret() || isFromClient(member));
+}
+
+function isWorthShowing(member: RecordMember, main: RecordMember | undefined): boolean {
+  const { name, role, value, depth, isListed } = member;
+  if (isAboutClient(member)) return true;
   const isError = role === 'error' && !isListed && (name !== 'reason' || depth < 2);
   // Without a message, any member may say what happened.
   if (main === undefined)

@@ -231,7 +231,7 @@ function findFailedBody(record: JsonRecord, level: string | undefined): RecordMe
   return record.members.find((member) => {
     const { isInRequest, isSecret, role, depth } = member;
     const isOwn = role !== 'body' || depth <= maxDepth;
-    return isInRequest && !isSecret && isOwn && isFailedBody(member, level);
+    return isInRequest && isOwn && !isSecret() && isFailedBody(member, level);
   });
 }
 
