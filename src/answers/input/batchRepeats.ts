@@ -10,12 +10,13 @@ import type { EventBatch } from './eventBatch';
 import type { InputNotes } from './inputNotes';
 import type { LogFile } from './logFile';
 
-/** Some events without sequence numbers, and which of them are duplicates. */
-export interface UnnumberedBatch {
+/** A batch that has events without sequence numbers. */
+export interface HeldBatch {
   readonly file: number;
   readonly batch: EventBatch;
-  /** Ascending. */
+  /** The rows of those events that are duplicates, and the other ones. Ascending. */
   readonly repeats: readonly number[];
+  readonly distinct: Uint32Array;
 }
 
 /**
@@ -42,17 +43,17 @@ export class BatchRepeats {
     if (this.files.length > 1 && this.files[file]?.version === undefined)
       this.kept[file]?.push({ ...this.toPart(file, batch), log: undefined });
     if (![...table.parts()].some(({ piece, rows }) => hasUnnumbered(piece, rows))) return batch;
-    const all = rowsWithout(batch.length, []);
-    const held = batch.select(all.filter((row) => isUnnumberedRow(table, row)));
-    const part = this.toPart(file, held);
-    this.spill.add(held.log.content);
-    this.held.set(part, held);
+    const part = this.toPart(file, batch);
+    this.spill.add(batch.log.content);
+    this.held.set(part, batch);
     atOnce(this.finder.addRows(part));
-    return batch.select(all.filter((row) => !isUnnumberedRow(table, row)));
+    return batch.select(
+      rowsWithout(batch.length, []).filter((row) => !isUnnumberedRow(table, row)),
+    );
   }
 
   /** Passes on the events that were held back. */
-  async finish(notes: InputNotes, visit: (held: UnnumberedBatch) => void): Promise<void> {
+  async finish(notes: InputNotes, visit: (held: HeldBatch) => void): Promise<void> {
     for (const [number, file] of this.files.entries()) {
       if (!this.finder.needs(number)) continue;
       for (const part of this.kept[number] ?? []) atOnce(this.finder.addNumbered(part));
@@ -61,7 +62,10 @@ export class BatchRepeats {
     const found = atOnce(this.finder.find());
     for (const [part, batch] of this.held) {
       const repeats = [...(found.get(part) ?? [])].sort((one, other) => one - other);
-      visit({ file: part.file, batch, repeats });
+      const distinct = rowsWithout(batch.length, repeats).filter((row) =>
+        isUnnumberedRow(batch.table, row),
+      );
+      visit({ file: part.file, batch, repeats, distinct });
     }
     this.spill.close();
   }

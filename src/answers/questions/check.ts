@@ -1,12 +1,13 @@
 import { getOrAdd } from '../../log/collections/maps';
 import type { CheckOptions } from '../../cluster/check/checkFindings';
-import { DistinctEvents, logIdentityOf } from '../../log/ordering/distinctEvents';
+import { DistinctEvents, logIdentityOf, rowsWithout } from '../../log/ordering/distinctEvents';
 import { noSearch, type Search, limitToPeriod } from '../../log/search/search';
 import { atOnce } from '../../log/collections/slices';
 import { LogSeries } from '../../log/table/indexLog';
 import type { LogTimes } from '../../log/time/timeInput';
 import type { UsecsRange } from '../../log/time/units';
 import { TextSpill } from '../../sources/files/textSpill';
+import { BatchRepeats } from '../input/batchRepeats';
 import { BatchTimes } from '../input/batchTimes';
 import type { Batch, EventBatch } from '../input/eventBatch';
 import type { InputNotes } from '../input/inputNotes';
@@ -61,18 +62,31 @@ export async function checkFiles(
   };
   const spill = new TextSpill();
   const times = new BatchTimes();
-  const distinct = new DistinctEvents();
-  for (const file of files) {
+  const distinct = new DistinctEvents({ leavesUnnumbered: true });
+  const unnumbered = new BatchRepeats(files);
+  const batches: { readonly batch: EventBatch; readonly file: string }[] = [];
+  for (const [number, file] of files.entries()) {
     await notes.readAll(file, (batch) => {
       onBatch?.(batch);
       if (batch.client !== undefined) return;
       if (select !== undefined) times.add(batch);
       distinct.add(batch.log, logIdentityOf(batch.context.stream ?? file.name));
       spill.add(batch.log.content);
-      for (const stream of addToStreams(batch, (name) => streamOf(name, file.name))) {
-        stream.isKnown &&= batch.isNamed || (given !== undefined && stream.name === given);
-      }
+      unnumbered.add(number, batch);
+      batches.push({ batch, file: file.name });
     });
+  }
+  // A query's row would look like a cut event, so it is left out if it only repeats one.
+  const shortened = new Map<EventBatch, EventBatch>();
+  let { repeats } = distinct;
+  await unnumbered.finish(notes, ({ batch, repeats: rows }) => {
+    if (rows.length > 0) shortened.set(batch, batch.select(rowsWithout(batch.length, rows)));
+    repeats += rows.length;
+  });
+  for (const { batch, file } of batches) {
+    const kept = shortened.get(batch) ?? batch;
+    for (const stream of addToStreams(kept, (name) => streamOf(name, file)))
+      stream.isKnown &&= batch.isNamed || (given !== undefined && stream.name === given);
   }
   const { search, period } = select?.(times) ?? {};
   let matches = 0;
@@ -102,8 +116,8 @@ export async function checkFiles(
   const counted = isReported && { matches };
   const findings = recheckUnnamedFiles(found, check, period !== undefined);
   spill.close();
-  notes.reportDuplicates(distinct.repeats);
-  return { findings, events: events - distinct.repeats, ...counted };
+  notes.reportDuplicates(repeats);
+  return { findings, events: events - repeats, ...counted };
 }
 
 /** Adds each event of a batch to its stream. */

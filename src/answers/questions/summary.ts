@@ -62,7 +62,7 @@ export class LogSummary {
   private readonly printedUsers = new Map<string, EventCounter>();
   /** The `userKey` of each name that has a command that did not fail. */
   private readonly accepted = new Set<string>();
-  private readonly distinct = new DistinctEvents();
+  private readonly distinct = new DistinctEvents({ leavesUnnumbered: true });
   private readonly kinds = new WeakMap<Shape, CountedKind>();
   private readonly responseTexts = new Map<number, string>();
 
@@ -99,9 +99,12 @@ export class LogSummary {
       });
       if (notes.isSkipped(file.name)) this.files.pop();
     }
-    await unnumbered.finish(notes, ({ file, batch, repeats }) => {
+    await unnumbered.finish(notes, ({ file, batch, repeats, distinct }) => {
       const counted = counts[file];
-      if (counted !== undefined) this.add(counted, batch, repeats);
+      if (counted === undefined) return;
+      this.add(counted, batch.select(distinct));
+      counted.events += repeats.length;
+      this.repeats += repeats.length;
     });
     notes.reportDuplicates(this.repeats);
   }
@@ -119,14 +122,13 @@ export class LogSummary {
     return summary;
   }
 
-  /**
-   * Counts those events of a batch that it has not seen yet.
-   * @param known its duplicates, for a batch without sequence numbers
-   */
-  add(file: FileSummary, all: EventBatch, known?: readonly number[]): void {
+  /** Counts those events of a batch that it has not seen yet. */
+  add(file: FileSummary, all: EventBatch): void {
     file.events += all.length;
-    const repeated =
-      known ?? this.distinct.add(all.log, logIdentityOf(all.context.stream ?? file.read.file));
+    const repeated = this.distinct.add(
+      all.log,
+      logIdentityOf(all.context.stream ?? file.read.file),
+    );
     this.repeats += repeated.length;
     const batch = repeated.length === 0 ? all : all.select(rowsWithout(all.length, repeated));
     const failuresBefore = this.failures;

@@ -4,13 +4,13 @@ import type { AuditLog } from '../table/auditLog';
 import type { EventTable } from '../table/eventTable';
 
 /** Each value has its fixed place, and is undefined if the event does not give it. */
-type Values = readonly (string | undefined)[];
+export type Values = readonly (string | undefined)[];
 
 /** The values of an event, other than its time, stream and sequence number. */
 export interface EventValues {
   readonly printed: Values;
-  /** With those that a built-in query would compute from them. */
-  readonly implied: Values;
+  /** With those that a built-in query would compute from them: one list for each role that the event names. */
+  readonly implied: readonly Values[];
 }
 
 /** @param log has the event's text. Without it, lines that the index has no column for are left out. */
@@ -40,10 +40,11 @@ export function readEventValues(table: EventTable, row: number, log?: AuditLog):
     rest,
   ].map((value) => value?.toString());
   const user = table.targetUser(row) ?? table.user(row);
-  const type = table.detail(row, 'targetUserType')?.split(' ', 1)[0] ?? userType;
+  const targetType = table.detail(row, 'targetUserType')?.split(' ', 1)[0];
+  const types = new Set([changedType ?? targetType ?? userType, changedType ?? userType]);
   return {
     printed: [...values, changedUser, changedType],
-    implied: [...values, changedUser ?? user, changedType ?? type],
+    implied: Array.from(types, (type) => [...values, changedUser ?? user, type]),
   };
 }
 

@@ -7,7 +7,7 @@ import type { EventTable } from '../table/eventTable';
 import { tallyOf } from '../table/pieceTally';
 import { msToUsecs, usecsToMs } from '../time/units';
 import { isUnnumbered, isUnnumberedRow, logIdentityOf } from './distinctEvents';
-import { type EventValues, readEventValues } from './eventValues';
+import { type EventValues, readEventValues, type Values } from './eventValues';
 
 /** A log, or a batch of one. */
 export interface ComparedPart {
@@ -174,9 +174,7 @@ function findRepeatsAmong(all: readonly Row[], events: readonly NumberedEvent[])
   const repeats = new Set<StatedRow>();
   const takeRepeats = (event: Statement, isOwn: (row: Row) => boolean): void => {
     const served = new Set<number>();
-    for (const form of forms.values()) {
-      if (form.some((value, at) => isGiven(value) && !isGiven(event.implied[at]))) continue;
-      const said = event.implied.map((value, at) => (isGiven(form[at]) ? value : undefined));
+    for (const said of [...forms.values()].flatMap((form) => restate(event, form))) {
       const byRun = open.get(JSON.stringify(said));
       for (const [run, own] of byRun ?? []) {
         if (served.has(run) || own.slice(0, 1).some(isOwn)) continue;
@@ -195,6 +193,13 @@ function findRepeatsAmong(all: readonly Row[], events: readonly NumberedEvent[])
     takeRepeats(row, ({ run }) => run === row.run);
   }
   return repeats;
+}
+
+/** What a row of a form would say of an event. It is nothing if the event lacks a value that the form has. */
+function restate({ implied }: Statement, form: Values): readonly Values[] {
+  return implied
+    .filter((values) => form.every((value, at) => !isGiven(value) || isGiven(values[at])))
+    .map((values) => values.map((value, at) => (isGiven(form[at]) ? value : undefined)));
 }
 
 function readStatement({ table, log, stream }: ComparedPart, row: number): Statement {

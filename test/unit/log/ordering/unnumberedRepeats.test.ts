@@ -57,6 +57,16 @@ describe('duplicates without sequence numbers', () => {
     assert.deepEqual(findRepeats([numbered(1)], rows), [[], [0]]);
   });
 
+  it('name the target of a command as the changed user, with a role that the event has', () => {
+    const roles = ['User Type : CN_CRYPTO_OFFICER (2)', 'Target User Type : CN_CRYPTO_USER (1)'];
+    const event = `${numbered(1).trim()}\nTarget User Name : eve\n${roles.join('\n')}\n\n`;
+    const isRepeat = (user: string, type: string): boolean =>
+      findRepeats([event], [row(`changedUser : ${user}`, `changedType : ${type}`)])[1]?.length ===
+      1;
+    assert.ok(isRepeat('eve', 'CN_CRYPTO_USER') && isRepeat('eve', 'CN_CRYPTO_OFFICER'));
+    assert.ok(!isRepeat('bob', 'CN_CRYPTO_USER') && !isRepeat('eve', 'CN_APPLIANCE_USER'));
+  });
+
   it('match one to one, however many copies of the log there are', () => {
     const log = [numbered(1), numbered(2)];
     const rows = [row(), row('User Name : bob'), row('User Name : bob')];
