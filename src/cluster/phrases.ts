@@ -23,9 +23,12 @@ export function formatHsmNames(names: readonly string[]): string {
 
 /** Names the HSMs whose events lack sequence numbers; undefined if there are none. */
 export function formatUnnumbered(blind: BlindStretches): string | undefined {
-  const names = [...new Set(blind.causedBy('no-sequence').flatMap(({ hsm }) => hsm ?? []))];
+  const stretches = blind.causedBy('no-sequence');
+  const names = [...new Set(stretches.flatMap(({ hsm }) => hsm ?? []))];
   if (names.length === 0) return undefined;
-  const sentence = 'Missing events cannot be counted for {0}: no event has a sequence number.';
+  const sentence = stretches.every(({ from, to }) => from === -Infinity && to === Infinity)
+    ? 'Missing events cannot be counted for {0}: no event has a sequence number.'
+    : 'Missing events cannot be counted for {0}: some events have no sequence number.';
   return l10n.t(sentence, formatHsmNames(names));
 }
 

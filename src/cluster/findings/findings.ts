@@ -54,6 +54,9 @@ export function* buildVerdict(
   const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
   facts.unreadFromUsecs = unreadFromUsecs;
   facts.blind = record.blind.with(scope.blind ?? []);
+  // Beside files, only the list of its streams says when a log group was read.
+  const fetchedUsecs = readAtUsecs ?? scope.streams?.readAtUsecs ?? -Infinity;
+  facts.knownUntilUsecs = Math.max(record.lastUsecs, fetchedUsecs);
   facts.hsmList = scope.hsmList;
   facts.faults = [...(scope.faults ?? []), ...(yield* findEventFaults(record))];
   const observed = [...(scope.observed ?? []), ...observeListings(facts)];

@@ -141,6 +141,9 @@ export function toUnreadStretches(times: readonly UsecsRange[]): BlindStretch[] 
 }
 
 /** The times in which the events of an HSM have no sequence numbers. */
-export function findUnnumberedStretches({ name: hsm, numbers }: Hsm): readonly BlindStretch[] {
-  return numbers === 'none' ? [{ hsm, from: -Infinity, to: Infinity, cause: 'no-sequence' }] : [];
+export function findUnnumberedStretches(hsm: Hsm): readonly BlindStretch[] {
+  const own = { hsm: hsm.name, cause: 'no-sequence' } as const;
+  if (hsm.numbers === 'none') return [{ ...own, from: -Infinity, to: Infinity }];
+  const end = (hsm.endedUsecs ?? Infinity) + 1;
+  return hsm.unnumbered.uncounted.map(({ from, to }) => ({ ...own, from, to: Math.min(to, end) }));
 }

@@ -173,7 +173,7 @@ export function createColumnFactory<Row, Own extends { readonly state: Row }>(
   items: readonly Own[],
   { format, facts, hasOneHsm }: InventoryFacts,
 ): (key: keyof Row & string, layout: ItemColumnLayout<Own>) => ItemColumn<Own> | false {
-  const whyNoCreation = facts.showsAllUsers
+  const whyNoCreation = facts.showsUsersAndKeys
     ? l10n.t('The log never created it.')
     : l10n.t('It is older than the loaded events, or its creation is in a gap.');
   return (key, layout) => {

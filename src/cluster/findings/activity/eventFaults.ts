@@ -64,11 +64,14 @@ export function* findEventFaults(record: ClusterRecord): Steps<readonly Fault[]>
     getOrAdd(faults, key, () => ({ ...fault, count: 0 })).count++;
   };
   for (const [logIndex, log] of record.logs.entries()) yield* scanLog(record, log, logIndex, add);
-  for (const { name: hsm, renumbered, isMixed, numbers } of record.hsms) {
+  for (const { name: hsm, renumbered, isMixed, numbers, unnumbered } of record.hsms) {
     for (const { ref: event, timeUsecs } of renumbered)
       add({ kind: 'renumbered', hsm, event, timeUsecs });
     if (isMixed) add({ kind: hsmIdIn(hsm) === hsm ? 'renumbered' : 'mixed-hsms', hsm });
     if (numbers === 'none') add({ kind: 'no-sequence', hsm });
+    else
+      for (const { ref: event, timeUsecs } of unnumbered.uncounted.flatMap(({ days }) => days))
+        add({ kind: 'no-sequence', hsm, event, timeUsecs });
   }
   for (const hsm of findUnreadableHsms(record)) add({ kind: 'unknown-opcodes', hsm });
   return [...faults.values()];

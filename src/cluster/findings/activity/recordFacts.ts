@@ -3,7 +3,7 @@ import { lastNotAbove, partitionPoint } from '../../../log/collections/binarySea
 import type { Steps } from '../../../log/collections/slices';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { dayUsecs } from '../../../log/time/units';
-import type { BlindStretches } from '../../record/blindStretches';
+import type { BlindStretches, Whose } from '../../record/blindStretches';
 import type { ClusterRecord } from '../../record/clusterRecord';
 import { readCommandKeys, readOtherKey } from '../../record/commands';
 import { findUserLoss } from '../../record/lostUsers';
@@ -75,6 +75,8 @@ export class RecordFacts {
   faults: readonly Fault[] = [];
   /** See `VerdictScope.unreadFromUsecs`. */
   unreadFromUsecs = Infinity;
+  /** Up to when the log knows the cluster: its last event, or the moment at which a log group was read. Unix µs. */
+  knownUntilUsecs: number;
   /** Where the log is blind. Ask it before claiming that something did not happen. */
   blind: BlindStretches;
   /** See `VerdictScope.hsmList`. */
@@ -99,6 +101,7 @@ export class RecordFacts {
   ) {
     this.caughtUpUsecs = Math.min(...delivery.values());
     this.firstUsecs = record.firstUsecs;
+    this.knownUntilUsecs = record.lastUsecs;
     this.blind = record.blind;
     const lost = record.gaps.filter(
       (gap) => gap.isBeginning && gap.to < this.firstUsecs + 3 * dayUsecs,
@@ -259,7 +262,7 @@ export class RecordFacts {
   isComplete(fromUsecs: number, toUsecs: number): boolean {
     return (
       !this.lacksOtherHsms(fromUsecs) &&
-      !this.lacksEvents(fromUsecs, toUsecs) &&
+      this.isUnbroken(fromUsecs, toUsecs) &&
       this.hsmsAt(fromUsecs).every((hsm) => this.wroteAfter(hsm, toUsecs))
     );
   }
@@ -296,6 +299,14 @@ export class RecordFacts {
   lacksEvents(fromUsecs: number, toUsecs: number, hsm?: string): boolean {
     const hasGap = this.gapsBetween(fromUsecs, toUsecs, hsm).length > 0;
     return hasGap || this.blind.hasLapse(fromUsecs, toUsecs, hsm);
+  }
+
+  /** Whether an inclusive time range has neither a gap nor a blind stretch, so that the lack of an event proves something. */
+  isUnbroken(fromUsecs: number, toUsecs: number, hsm?: Hsm): boolean {
+    return (
+      this.gapsBetween(fromUsecs, toUsecs, hsm?.name).length === 0 &&
+      this.blind.whyUnproven(fromUsecs, toUsecs, hsm ? [hsm] : this.record.hsms) === undefined
+    );
   }
 
   /** Like `gapsBetween`, without those whose events may only not have been read. */
@@ -344,9 +355,9 @@ export class RecordFacts {
    * Since when no HSM of the record has a blind stretch, as of a time. Nothing is concluded about the time after
    * `unreadFromUsecs` anyway, so that does not count.
    */
-  provenSinceUsecs(timeUsecs = this.endUsecs): number {
+  provenSinceUsecs(timeUsecs = this.endUsecs, whose: Whose = this.record.hsms): number {
     const until = Math.min(timeUsecs, this.unreadFromUsecs - 1);
-    return this.blind.provenSinceUsecs(until, this.record.hsms);
+    return this.blind.provenSinceUsecs(until, whose);
   }
 
   /** The time up to which silences are measured in the events, Unix µs. */
@@ -361,7 +372,7 @@ export class RecordFacts {
         (hsm) =>
           hsm.firstUsecs <= Math.max(from, this.firstUsecs) &&
           hsm.lastUsecs + copyDelayUsecs >= to &&
-          !this.lacksEvents(from, Math.min(to, endUsecs), hsm.name),
+          this.isUnbroken(from, Math.min(to, endUsecs), hsm),
       );
     const last = record.gaps.findLast(
       (gap) => gap.from <= endUsecs && gap.to <= untilUsecs && !isCovered(gap),
@@ -376,7 +387,13 @@ export class RecordFacts {
   get showsAllUsers(): boolean {
     const hasBeginning = this.record.users.some(({ isFirst }) => isFirst);
     const isComplete = this.completeSinceUsecs === -Infinity;
-    return !this.isPart && hasBeginning && isComplete && this.provenSinceUsecs() === -Infinity;
+    const isProven = this.provenSinceUsecs(this.endUsecs, 'any HSM') === -Infinity;
+    return !this.isPart && hasBeginning && isComplete && isProven;
+  }
+
+  /** Whether no blind stretch could hide a key either. Unlike a user, a key may be logged by one HSM alone. */
+  get showsUsersAndKeys(): boolean {
+    return this.showsAllUsers && this.provenSinceUsecs() === -Infinity;
   }
 
   /** The users that have had a name, oldest first. */

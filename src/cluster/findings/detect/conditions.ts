@@ -50,8 +50,8 @@ export function* applyConditions(
     }
     const reason = yield* explainUndecided(rule, context);
     if (reason !== undefined) notTested.push({ rule: written, ...reason });
-    // A team's rule may still match on what the log does show, and a lost user needs no names of HSMs.
-    const mayMatch = rule.method === undefined || rule.id === 'user-on-some-hsms';
+    // A team's rule may still match on what the log does show, and `missingOn` has only the HSMs that it is sure of.
+    const mayMatch = rule.method === undefined || 'missingOn' in rule.where;
     if (!usesCondition(rule) || (reason !== undefined && !mayMatch)) continue;
     const rows = yield* findMatchingRows(rule, context);
     const search =

@@ -19,7 +19,7 @@ const faultTexts: Readonly<Record<FaultKind, FaultText>> = {
   'no-result': ['the result cannot be read'],
   'no-name': ['the user or key cannot be read'],
   'no-sequence': [
-    'no event has a sequence number, so missing events cannot be counted',
+    'events lack their sequence numbers, so missing events cannot be counted',
     'Audit the log group, or an export with the whole text of each event.',
     'The result of a query, or an export of chosen columns.',
   ],

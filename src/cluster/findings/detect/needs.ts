@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
+import type { BlindCause } from '../../record/blindStretches';
 import { formatLength } from '../../phrases';
 import type { Rule, Thresholds } from '../rules/rule';
 
@@ -13,6 +14,7 @@ const needChecks = {
     blind.whyUnproven() === 'no-sequence' &&
     record.hsms.every(({ numbers }) => numbers !== 'some') &&
     l10n.t('The events have no sequence numbers.'),
+  'no blind time': (facts) => explainBlindTime(facts, facts.fromUsecs, facts.endUsecs) ?? false,
   'named HSMs': ({ canCompareHsms }) => !canCompareHsms && mixedReason(),
   'two HSMs': ({ record }) =>
     record.hsms.length < 2 && l10n.t('It needs the logs of at least two HSMs.'),
@@ -41,6 +43,23 @@ export function explainLack(
   ...needs: readonly (keyof typeof needChecks)[]
 ): string | undefined {
   return needs.map((need) => needChecks[need](facts)).find((reason) => reason !== false);
+}
+
+const blindReasons: Readonly<Record<BlindCause, string>> = {
+  'no-sequence': 'Events without sequence numbers cannot show that something did not happen.',
+  'unread-file': 'A file could not be read.',
+  unread: 'Some of the time was not read.',
+  lapse: 'Some events expired before they were cached.',
+};
+
+/** Why the HSMs of the log cannot show that something did not happen in an inclusive time range, if they cannot. */
+export function explainBlindTime(
+  { blind, record }: RecordFacts,
+  from: number,
+  to: number,
+): string | undefined {
+  const cause = blind.whyUnproven(from, to, record.hsms);
+  return cause && l10n.t(blindReasons[cause]);
 }
 
 /** Why a detector cannot run; undefined if it can. */

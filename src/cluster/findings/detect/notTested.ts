@@ -75,7 +75,7 @@ function explainColumn(
     case 'missingOn':
       if (table === 'users' && record.users.some(({ name }) => facts.isLost(name)))
         return explainLack(facts, 'named HSMs');
-      return explainLack(facts, 'named HSMs', 'two HSMs');
+      return explainLack(facts, 'named HSMs', 'two HSMs', 'no blind time');
     case 'takenIn':
       return (
         explainLack(facts, 'named HSMs', 'whole log') ??

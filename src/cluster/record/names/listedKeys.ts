@@ -91,7 +91,10 @@ function hasOtherOwner(record: LoggedCluster, entry: KeyEntry, { owner }: KeyFac
 }
 
 /** Whether the log was saved before the listing. A current log has a backup at least every 24 hours. */
-export function endsBeforeListing({ lastUsecs }: LoggedCluster, { from }: ListingTime): boolean {
+export function endsBeforeListing(
+  { lastUsecs }: Pick<LoggedCluster, 'lastUsecs'>,
+  { from }: ListingTime,
+): boolean {
   return lastUsecs < from - dayUsecs;
 }
 

@@ -5,7 +5,7 @@ import { fitNamedHsm, areOfOneHsmInSteps, minConsecutive } from './singleHsm';
 import type { EventTable } from '../../../log/table/eventTable';
 import { type EventRefs, logOf, noEvent, type RecordLog, rowOf } from '../recordLog';
 import { RowRuns } from './rowRuns';
-import { orderByTime } from './unnumberedOrder';
+import { mergeByTime, orderByTime, printedUsecsOf, splitOffLoose } from './unnumberedOrder';
 import { BootReader } from './bootReader';
 
 /** The events of one boot of an HSM, in the order written. */
@@ -39,7 +39,7 @@ const rowsPerStep = 8192;
 const maxTies = 32;
 
 class BootBuilder {
-  readonly rows = new RowRuns();
+  rows = new RowRuns();
   originalLog: number | undefined;
   /** As in that log. */
   isNamed = false;
@@ -48,6 +48,7 @@ class BootBuilder {
   isWhole = true;
   closesSessions = false;
   hasNumber = false;
+  lacksNumber = false;
   readonly renumbered = undefined;
   private last = -1;
 
@@ -57,10 +58,19 @@ class BootBuilder {
   ) {}
 
   addSequence(sequence: number): void {
-    this.hasNumber ||= !Number.isNaN(sequence);
+    if (Number.isNaN(sequence)) this.lacksNumber = true;
+    else this.hasNumber = true;
     if (sequence <= this.last) this.isAscending = false;
     if (sequence !== this.last + 1 && this.last !== -1) this.isWhole = false;
     this.last = sequenceAfter(this.last, sequence);
+  }
+
+  replaceRows(rows: RowRuns, logs: readonly RecordLog[]): void {
+    this.rows = rows;
+    this.isAscending = this.isWhole = true;
+    this.last = -1;
+    for (const ref of rows.toRefs())
+      this.addSequence(Number(logs[logOf(ref)]?.table.exactSequence(rowOf(ref))));
   }
 }
 
@@ -93,7 +103,8 @@ export function* groupEventsByBoot(
   }
   const all: BootEvents[] = [];
   for (const boot of boots.values()) {
-    if (boot.rows.length > 0) all.push(...(yield* sortBootEvents(boot, logs)));
+    const sort = boot.hasNumber && boot.lacksNumber ? sortPartlyNumbered : sortBootEvents;
+    if (boot.rows.length > 0) all.push(...(yield* sort(boot, logs)));
   }
   return all;
 }
@@ -141,6 +152,27 @@ function getOrAddBoot(
     boot.isNamed = named !== undefined;
   }
   return boot;
+}
+
+/** Sorts the events that have numbers, and fits in the others by their times. */
+function* sortPartlyNumbered(
+  boot: BootBuilder,
+  logs: readonly RecordLog[],
+): Steps<readonly BootEvents[]> {
+  const { placed, loose } = splitOffLoose(boot.rows, logs);
+  if (loose.length === 0) return yield* sortBootEvents(boot, logs);
+  boot.replaceRows(placed, logs);
+  yield;
+  const runs = yield* sortBootEvents(boot, logs);
+  const refs = [...orderByTime(loose, logs).toRefs()];
+  return runs.map((run, at) => {
+    const from = run.sinceUsecs ?? -Infinity;
+    const to = runs[at + 1]?.sinceUsecs ?? Infinity;
+    const own = refs.filter(
+      (ref) => printedUsecsOf(ref, logs) >= from && printedUsecsOf(ref, logs) < to,
+    );
+    return { ...run, rows: mergeByTime(run.rows, own, logs) };
+  });
 }
 
 function* sortBootEvents(

@@ -31,7 +31,6 @@ export class HsmEvents {
     const { boot, timeUsecs, sequence } = event;
     const { hsmEntry: hsm } = boot;
     if (!boot.isCurrent) this.beginBoot(event, sequence);
-    if (hsm.numbers !== 'some') learnNumbers(event);
     if (hsm.endedUsecs !== undefined && event.fields.facts.command !== 'end') this.resume(hsm);
     if (event.printedUsecs > timeUsecs) {
       const { ref, printedUsecs } = event;
@@ -52,6 +51,8 @@ export class HsmEvents {
       boot.previousEvent = event.ref;
       boot.timeUsecs = timeUsecs;
     }
+    if (boot !== hsm.unnumbered.numberedBoot || Number.isNaN(event.fields.sequence))
+      learnNumbers(event);
     // A time that is borrowed from another HSM must not become the start of a silence.
     const hasOwnTime = !Number.isNaN(event.printedUsecs) || Number.isFinite(hsm.firstUsecs);
     if (hasOwnTime) hsm.addEvent(event, this.tables.logins.all.length);
@@ -65,7 +66,7 @@ export class HsmEvents {
     const before = this.currentBoots.get(hsm);
     if (before !== undefined) {
       // Events of an earlier boot arrive late if the clock was set back.
-      if ((boot.rebootCounter ?? 0n) < (before.rebootCounter ?? 0n)) return;
+      if ((boot.rebootCounter ?? -1n) < (before.rebootCounter ?? -1n)) return;
       before.isCurrent = false;
       this.stopBoot(before, event);
       // A log may be cut within its first event, after the reboot counter.
@@ -167,7 +168,10 @@ export class HsmEvents {
       if (missing > 0) {
         // A gap at the beginning of a boot is bounded by the previous boot's last event.
         const earlier = boot.hsmEntry.lastUsecs < timeUsecs ? boot.hsmEntry.lastUsecs : -Infinity;
-        const from = Number.isNaN(boot.timeUsecs) ? earlier : boot.timeUsecs;
+        // Before the first number of a log, nothing tells a removed event from an expired one.
+        const isFirst = boot.hsmEntry.unnumbered.isInFirstRun;
+        const since = Number.isNaN(boot.timeUsecs) ? earlier : boot.timeUsecs;
+        const from = isFirst ? -Infinity : since;
         const last = BigInt(own) - 1n;
         this.tables.gaps.push({
           hsm: boot.hsm,
@@ -245,9 +249,19 @@ export class HsmEvents {
   }
 }
 
-/** An event without a time or an opcode may have lost its number to a cut. */
-function learnNumbers({ boot, fields, printedUsecs }: ReplayEvent): void {
-  if (!Number.isNaN(fields.sequence)) boot.hsmEntry.numbers = 'some';
-  else if (!Number.isNaN(printedUsecs) && fields.table.opcode(fields.row) !== undefined)
-    boot.hsmEntry.numbers = 'none';
+function learnNumbers(event: ReplayEvent): void {
+  const { boot, sequence, timeUsecs, printedUsecs } = event;
+  const { table, row } = event.fields;
+  const { hsmEntry: hsm } = boot;
+  if (!Number.isNaN(event.fields.sequence)) {
+    hsm.numbers = 'some';
+    hsm.unnumbered.addNumbered(boot, sequence, timeUsecs);
+    return;
+  }
+  // An event without a time or an opcode may have lost its number to a cut.
+  if (Number.isNaN(printedUsecs) || table.opcode(row) === undefined) return;
+  if (hsm.numbers === 'unknown') hsm.numbers = 'none';
+  const isBesideNumber =
+    (table.exactSequence(row - 1) ?? table.exactSequence(row + 1)) !== undefined;
+  hsm.unnumbered.addUnnumbered(event, hsm.lastUsecs, isBesideNumber);
 }

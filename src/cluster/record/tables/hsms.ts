@@ -1,5 +1,6 @@
 import { noEvent, type EventRef, type TimedEvent } from '../recordLog';
 import { copyDelayUsecs } from './copies';
+import { type UnnumberedRun, UnnumberedRuns } from './unnumberedRuns';
 import type { InclusiveUsecsRange } from '../../../log/time/units';
 
 /** An HSM, as seen in its own log. */
@@ -26,6 +27,8 @@ export interface Hsm {
   readonly isMixed: boolean;
   /** `none` if no event has a sequence number, and `unknown` if no event has a time and an opcode either. */
   readonly numbers: 'some' | 'none' | 'unknown';
+  /** Where its missing events cannot be counted. Ask `BlindStretches`, which has these times. */
+  readonly unnumbered: { readonly uncounted: readonly UnnumberedRun[] };
   /** Its latest event; NaN if no event has a time. */
   readonly lastEvent: EventRef;
   /** Pairs of consecutive events between which the other HSMs logged two or more logins. */
@@ -72,6 +75,7 @@ export class HsmEntry implements Hsm {
   readonly renumbered: TimedEvent[] = [];
   isMixed = false;
   numbers: Hsm['numbers'] = 'unknown';
+  readonly unnumbered = new UnnumberedRuns();
   lastEvent = noEvent;
   readonly pauses: Hsm['pauses'][number][] = [];
   /** Its previous event, and how many logins the cluster had then. */

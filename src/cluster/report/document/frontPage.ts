@@ -154,7 +154,7 @@ function describeInventory(input: DocumentFacts): DocText {
   const keys = formatKeyCount(state.keys.map(({ kind }) => kind));
   // The log may lack idle users and keys that are older than it, or were created in a gap.
   const isAll =
-    facts.showsAllUsers &&
+    facts.showsUsersAndKeys &&
     facts.gapsBetween(-Infinity, facts.endUsecs).length === 0 &&
     !isPartlyRead(input) &&
     !input.facts.isOneOfSeveral &&

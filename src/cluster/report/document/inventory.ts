@@ -53,7 +53,7 @@ export function buildUsersSection(input: DocumentFacts): DocSection {
     const who = formatNames(refused.map(({ user }) => user));
     blocks.push(note(l10n.t('Refused logins under other names: {0} ({1}).', count, who)));
   }
-  if (!facts.showsAllUsers)
+  if (!facts.showsUsersAndKeys)
     blocks.push(
       note(
         l10n.t('The log may lack users and keys that are older than it, or were created in a gap.'),

@@ -61,7 +61,7 @@ describe('the audit of events without sequence numbers @slow', () => {
   it('fails --fail-on with a finding for each HSM', async () => {
     const { code, stdout } = await audit(buildQueryResult(), '--fail-on', 'high');
     assert.equal(code, 1);
-    assert.equal(stdout.match(/^high: .*no event has a sequence number.*audited\]$/gm)?.length, 3);
+    assert.equal(stdout.match(/^high: .*lack their sequence numbers.*audited\]$/gm)?.length, 3);
     assert.doesNotMatch(stdout, /Nothing is failing/);
   });
 
@@ -152,6 +152,12 @@ describe('the audit of events without sequence numbers @slow', () => {
     assert.ok(rulesOf((await jsonOf(files)).findings).includes('events-missing'));
   });
 
+  it('does not claim to know all keys if one HSM has no numbers', async () => {
+    const last = streams.at(-1)!.name;
+    const files = editLogs((events, hsm) => (hsm === last ? events.map(unnumber) : events));
+    assert.doesNotMatch(await reportOf(files), reassurance);
+  });
+
   describe('beside events with numbers', () => {
     const damage = (event: string): string => unnumber(event).replace(/^Reboot.*\n/m, '');
     const cases: Readonly<Record<string, () => Files>> = {
@@ -171,7 +177,9 @@ describe('the audit of events without sequence numbers @slow', () => {
         const { findings } = await jsonOf(createFiles());
         assert.ok(rulesOf(findings).includes('events-missing'));
         assert.ok(!rulesOf(findings).includes('clock-jumped'));
-        assert.ok(!findings.some(({ sentence }) => sentence.includes('has a sequence number')));
+        assert.ok(
+          !findings.some(({ sentence }) => sentence.includes('lack their sequence numbers')),
+        );
       });
     }
   });
@@ -181,7 +189,7 @@ describe("a query's result beside other logs @slow", () => {
   const whole = editLogs((events) => events);
   const result = buildQueryResult();
   const again = { 'again.csv': result['logs/exports.csv']! };
-  const commands = [['count', '--by', 'opcode'], ['life', '--key', '262155'], ['state']];
+  const commands = [['count', '--by', 'opcode'], ['life', '--key', '262155'], ['state'], ['check']];
   const outputOf = async (args: readonly string[], files: Files): Promise<string> =>
     (await runCommand([...args, ...Object.keys(files)], files)).stdout;
   const sentencesOf = async (files: Files) =>

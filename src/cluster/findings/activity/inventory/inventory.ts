@@ -91,7 +91,11 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
   }: NamedKeyState | NamedUserState): Pick<HsmPresence, 'notOn' | 'isMissing'> => {
     const others = members.filter(({ name }) => !on.includes(name));
     const canTell = !isMixed && made !== null && !unread.overlaps(made, at);
-    const isMissing = canTell && others.some((hsm) => facts.wroteAfter(hsm, made));
+    const isMissing =
+      canTell &&
+      others.some(
+        (hsm) => facts.wroteAfter(hsm, made) && !facts.blind.whyUnproven(made, made, [hsm]),
+      );
     return { notOn: isMixed ? null : others.map(({ name }) => name), isMissing };
   };
   const isCreationUnread = (

@@ -72,7 +72,7 @@ function findHsmsWithoutKey(
   const missing = unseen.filter(
     (hsm) =>
       facts.wroteAfter(hsm, created.timeUsecs) &&
-      !facts.lacksEvents(created.timeUsecs, copyDeadline, hsm.name),
+      facts.isUnbroken(created.timeUsecs, copyDeadline, hsm),
   );
   return missing.length === 0 && unseen.length > 0 ? undefined : missing;
 }

@@ -104,7 +104,7 @@ class UserRow implements FactRow<Columns> {
     const { facts } = this;
     const { atUsecs, backup } = lastRestore(hsm, this.at) ?? {};
     if (atUsecs === undefined || typeof backup !== 'object') return true;
-    return !facts.lacksEvents(backup.atUsecs, atUsecs);
+    return facts.isUnbroken(backup.atUsecs, atUsecs);
   }
 
   /**
@@ -121,7 +121,7 @@ class UserRow implements FactRow<Columns> {
     const restore = lastRestore(hsm, time);
     const mark = lastMark(user.marks, hsm, time);
     if (mark?.isThere === false && mark.timeUsecs >= (restore?.atUsecs ?? -Infinity)) return true;
-    if (changedAt === -Infinity || facts.lacksEvents(changedAt, time, hsm.name)) return false;
+    if (changedAt === -Infinity || !facts.isUnbroken(changedAt, time, hsm)) return false;
     if (restore === undefined || restore.atUsecs <= changedAt) {
       return hsm.firstUsecs <= changedAt && facts.wroteAfter(hsm, changedAt);
     }

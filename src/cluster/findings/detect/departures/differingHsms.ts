@@ -27,6 +27,7 @@ import {
   startUsecsOf,
 } from '../../../series';
 import type { Detection, Detector, DetectorRun } from '../detector';
+import { explainLack } from '../needs';
 import { findLastReadLoginUsecs, isStillGoing } from '../events/refusals';
 
 /** A command that some HSMs certainly lack, or a login that they refused. */
@@ -50,6 +51,10 @@ export const differingHsms: Detector<PartialRow> = {
   rules: ['hsms-differ'],
   needs: ['whole log', 'named HSMs', 'two HSMs'],
   isCircumstantial: true,
+  // oxlint-disable-next-line require-yield -- other detectors work in steps here
+  *undecided({ facts }) {
+    return explainLack(facts, 'no blind time');
+  },
   *find(context) {
     const { activities, logins } = context.history;
     const sentToAll = activities.filter(({ verb, object }) =>
@@ -193,8 +198,7 @@ function hasMissed(hsm: Hsm, row: PartialRow, context: AuditContext): boolean {
   const { facts } = context;
   const { timeUsecs, activity } = row;
   if (!isServing(hsm, timeUsecs, context)) return false;
-  if (facts.lacksEvents(timeUsecs - copyDelayUsecs, timeUsecs + copyDelayUsecs, hsm.name))
-    return false;
+  if (!facts.isUnbroken(timeUsecs - copyDelayUsecs, timeUsecs + copyDelayUsecs, hsm)) return false;
   // A refusal shows that the HSM was working, even if it is the last event of its log.
   return activity.verb === 'login'
     ? hasRefused(hsm, row, facts)

@@ -4,13 +4,11 @@ import { isSameUser } from '../../../../log/table/sender';
 import type { ListedKey } from '../../../../log/listings/listing';
 import { addTo } from '../../../../log/collections/maps';
 import type { ExactNumber } from '../../../../log/text/exactNumber';
-import { formatUtcDay } from '../../../../log/time/moments';
 import { dayUsecs } from '../../../../log/time/units';
 import type { ComparedListing, KeyList } from '../../../record/names/comparedListings';
 import {
   compareKey,
   creatorOf,
-  endsBeforeListing,
   firstSeenUsecs,
   type ComparedKey,
 } from '../../../record/names/listedKeys';
@@ -20,8 +18,9 @@ import type { KeyEntry } from '../../../record/tables/keys';
 import { findInitialisationUsecs } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { dayOf, once } from '../../../series';
-import { firstDayReason, explainLack, oneHsmReason } from '../needs';
+import { firstDayReason, explainBlindTime, explainLack, oneHsmReason } from '../needs';
 import { mayBeFiltered } from './filteredLists';
+import { explainEarlyEnd, explainLaterList } from './laterLists';
 
 /** A cluster is busy if keys were created on this many of the log's last seven days. */
 const busyDays = 4;
@@ -62,9 +61,11 @@ export function findUnloggedKeys(
       ? to === Infinity
       : entry.created === undefined && !wasCopiedIn(facts, entry);
   const doubt = explainBusyCluster(facts, listing);
+  const newKeyDoubt = doubt ?? explainLaterList(facts, listing);
+  // A key that the log names is not newer than the log.
   return persistentKeys(listing)
     .filter(isUncreated)
-    .map(({ handle, entry }) => ({ handle, entry, listing, doubt }));
+    .map(({ handle, entry }) => ({ handle, entry, listing, doubt: entry ? doubt : newKeyDoubt }));
 }
 
 /** The listed keys that the log had deleted. */
@@ -76,9 +77,9 @@ export function findUndeletedKeys(
     return [
       l10n.t('It needs the time of the list. Put its date in the file name, or set its time.'),
     ];
-  const doubt = endsBeforeListing(facts.record, listing.time)
+  const doubt = explainEarlyEnd(facts, listing)
     ? l10n.t('The log ends before the list, and a new key may have been given the handle since.')
-    : explainBusyCluster(facts, listing);
+    : (explainBusyCluster(facts, listing) ?? explainLaterList(facts, listing));
   return persistentKeys(listing).flatMap(({ handle, entry, inLog }) => {
     if (inLog !== 'deleted' || entry?.ended === undefined || entry.kind === 'session') return [];
     // A new key may have been given the handle.
@@ -184,7 +185,7 @@ function explainMissingKey(
   );
   const doubt = areFewListed
     ? l10n.t('The list has so few of the keys that it may have been made with --filter.')
-    : explainBusyCluster(facts, listing);
+    : (explainBusyCluster(facts, listing) ?? explainLaterList(facts, listing));
   return (entry) =>
     listing.time.source === 'assumed' && firstSeenUsecs(entry) > newest
       ? l10n.t(
@@ -235,19 +236,7 @@ function explainBlindSpot(
   const lack = explainLack(facts, 'whole log', 'separate HSMs');
   if (lack !== undefined) return lack;
   if (facts.lacksOtherHsms(time.at)) return oneHsmReason();
-  return facts.lacksEvents(from, time.at)
+  return facts.gapsBetween(from, time.at).length > 0
     ? l10n.t('Events are missing from the log, and could explain a difference from the list.')
-    : undefined;
-}
-
-export function explainEarlyEnd(
-  { record }: RecordFacts,
-  { time }: ComparedListing,
-): string | undefined {
-  if (!endsBeforeListing(record, time)) return undefined;
-  return l10n.t(
-    'It needs the log up to the list of {0}, and the log ends on {1}.',
-    formatUtcDay(time.at),
-    formatUtcDay(record.lastUsecs),
-  );
+    : explainBlindTime(facts, from, time.at);
 }

@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import { groupBy } from '../../../../log/collections/maps';
 import { userKey } from '../../../../log/table/sender';
 import type { ListedUser } from '../../../../log/listings/listing';
 import type { ComparedListing } from '../../../record/names/comparedListings';
@@ -11,7 +12,7 @@ import { distinct, endUsecsOf } from '../../../series';
 import { listInvolved, findingStartUsecs, type Finding } from '../finding';
 import { explainLack } from '../needs';
 import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
-import { explainEarlyEnd } from './keyComparison';
+import { explainEarlyEnd, explainLaterList } from './laterLists';
 import { explainCutLists, describeListed, unmatchedReason } from './listingWording';
 
 const rules = ['admin-without-mfa', 'user-locked', 'user-inconsistent', 'user-not-logged'];
@@ -20,6 +21,8 @@ const refusalRules = new Set(['old-password', 'refused-logins', 'password-spray'
 interface UserMember extends ObservedItem, ListedUser {
   readonly listing: ComparedListing;
   readonly user: string;
+  /** What is likely to explain a difference from the log, if anything is. */
+  readonly doubt?: string | undefined;
 }
 
 /** What the newest list of users shows. */
@@ -91,31 +94,49 @@ function findUnloggedUsers(
   listings: readonly ComparedListing[],
 ): readonly ObservationGroup<UserMember>[] {
   const [uncreated, deleted] = [new Map<string, UserMember>(), new Map<string, UserMember>()];
+  // A later list does not take back what an earlier one has proved.
+  const add = (members: typeof deleted, member: UserMember): void => {
+    if (member.doubt === undefined || !members.has(member.subject))
+      members.set(member.subject, member);
+  };
   for (const listing of listings) {
     // AWS's own user comes with the HSM.
     for (const listed of listing.users.filter(({ name }) => userKey(name) !== 'app_user')) {
       const [subject, user] = [userKey(listed.name), facts.record.userName(listed.name)];
       const entries = facts.usersNamed(user).filter(({ created }) => created !== undefined);
       const { ended } = entries.at(-1) ?? {};
-      const member = { ...listed, listing, subject, user, events: ended ? [ended.event] : [] };
-      if (entries.length === 0) uncreated.set(subject, member);
+      // A user who is still there when the log ends is not newer than the log.
+      const last = facts.usersNamed(user).at(-1);
+      const doubt = last && !last.ended ? undefined : explainLaterList(facts, listing);
+      const events = ended ? [ended.event] : [];
+      const member = { ...listed, listing, subject, user, doubt, events };
+      if (entries.length === 0) add(uncreated, member);
       else if (
         listing.time.source !== 'assumed' &&
         ended !== undefined &&
         ended.timeUsecs < listing.time.from
       )
-        deleted.set(subject, member);
+        add(deleted, member);
     }
   }
-  const group = (members: typeof deleted, clause: (who: string) => string) => ({
-    rule: 'user-not-logged',
-    sure: 'inferred' as const,
-    members: [...members.values()],
-    describe: describer(clause),
-  });
+  const group = (all: typeof deleted, clause: (who: string) => string) =>
+    Array.from(
+      groupBy(all.values(), ({ doubt }) => doubt),
+      ([why, members]): ObservationGroup<UserMember> => {
+        const level = why === undefined ? undefined : 'low';
+        return {
+          rule: 'user-not-logged',
+          members,
+          sure: 'inferred',
+          level,
+          why,
+          describe: describer(clause),
+        };
+      },
+    );
   return [
-    group(uncreated, (who) => l10n.t('The cluster has {0}, whom the log never created', who)),
-    group(deleted, (who) => l10n.t('The cluster still has {0}, whom the log deleted', who)),
+    ...group(uncreated, (who) => l10n.t('The cluster has {0}, whom the log never created', who)),
+    ...group(deleted, (who) => l10n.t('The cluster still has {0}, whom the log deleted', who)),
   ];
 }
 
