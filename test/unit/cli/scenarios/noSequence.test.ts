@@ -232,6 +232,13 @@ describe("a query's result beside other logs @slow", () => {
     assert.equal(await outputOf(count, { ...result, ...again }), await outputOf(count, result));
   });
 
+  it('stops no routine by reaching beyond the end of the log', async () => {
+    const shorter = editLogs((events) => events.filter((one) => !one.startsWith('Time: 04/1')));
+    const rules = rulesOf((await jsonOf({ ...shorter, ...result })).findings);
+    assert.ok(rules.includes('not-audited'));
+    assert.ok(!rules.includes('routine-stopped'));
+  });
+
   it('still shows an export that the log lacks', async () => {
     const robbed = editLogs((events) => events.filter((one) => !/WRAP[^]*: 262155/.test(one)));
     const showsExport = async (files: Files) =>

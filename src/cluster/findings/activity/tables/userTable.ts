@@ -96,7 +96,16 @@ class UserRow implements FactRow<Columns> {
     if (!facts.canCompareHsms) return [];
     // A deleted user is reported as restored only if the log shows which backup each HSM was restored from.
     if (this.deletion !== undefined && !on.every((hsm) => this.isContentKnown(hsm))) return [];
+    if (on.every((hsm) => this.mayHideDeletion(hsm))) return [];
     return facts.hsmsAt(time).filter((hsm) => this.isMissingOn(hsm, time));
+  }
+
+  /** Whether an HSM may have deleted the user too, in a time in which its log is blind. */
+  private mayHideDeletion(hsm: Hsm): boolean {
+    const { deletion, facts, at } = this;
+    return (
+      deletion !== undefined && facts.blind.whyUnproven(deletion.timeUsecs, at, [hsm]) !== undefined
+    );
   }
 
   /** Whether no gap could hide a newer backup than the one the HSM seems to be restored from. */

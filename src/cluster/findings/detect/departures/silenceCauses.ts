@@ -52,6 +52,11 @@ export function isExplained(
     0,
   );
   if (isMajority(lost, part.to - part.from)) return true;
+  // Work that a whole log showed may be left out of a blind part. Where all is blind, like is compared with like.
+  const whose = verb === 'login' ? 'any HSM' : facts.record.hsms;
+  const isBlind = (time: number): boolean =>
+    facts.blind.whyUnproven(time, time, whose) !== undefined;
+  if (isBlind((part.from + part.to) / 2) && !isBlind(activity.firstUsecs)) return true;
   // A retired account is deleted some time after its last work, perhaps after one more login.
   const deleted = deletionUsecs(activity, from, context);
   if (deleted > from + dayUsecs && deleted <= to + context.thresholds.occasionPause) return true;

@@ -119,6 +119,12 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
         });
       if (silence === undefined) return;
       if (facts.gapsBetween(timeUsecs + 1, lastUsecs - 1, hsm).length > 0) return;
+      // A log without numbers or logins may be a query's result, which would not show them in this time either.
+      if (
+        member.firstLoginUsecs === Infinity &&
+        facts.blind.whyUnproven(timeUsecs, timeUsecs, [member])
+      )
+        return;
       // Only unbroken sequence numbers prove that nothing was left unloaded.
       if (
         isPart &&

@@ -142,6 +142,25 @@ describe('an HSM without sequence numbers', () => {
     for (const id of comparing) assert.match(untestedReason(id, verdict), /sequence number/, id);
   });
 
+  it('is not said to keep a deleted user, whose later login is still reported', () => {
+    const deleted = onEach('ab', 10 * daySeconds + 500, '9.1 DELETE_USER bob');
+    const later = onEach('ab', 11 * daySeconds, '8.1 LOGIN admin');
+    const login = `${10 * daySeconds + 5000} b 30.1 LOGIN bob`;
+    const rules = rulesOf(audit({ b: onlyLogins }, [deleted, later, login]));
+    assert.ok(!rules.includes('user-on-some-hsms'));
+    assert.ok(rules.includes('deleted-user-login'));
+  });
+
+  it('is called silent only if its log has logins at all', () => {
+    const logins = times(
+      12,
+      (at) => `${2 * daySeconds + 5000 * (at + 1)} a ${at + 40}.1 LOGIN bob`,
+    );
+    const isSilent = (b: Split): boolean => rulesOf(audit({ b }, logins)).includes('hsm-silent');
+    assert.ok(isSilent(withoutNumbers));
+    assert.ok(!isSilent((all) => [all.filter((one) => one.includes('CREATE_USER')).map(bare)]));
+  });
+
   it('does not excuse another HSM that has numbers', () => {
     const alone = [
       `${4 * daySeconds + 500} a 9.1 CREATE_USER dave`,
