@@ -1,5 +1,6 @@
 /** Compares findings with what a review or a baseline has seen of them. Anything new reopens their incident. */
 import * as l10n from '@vscode/l10n';
+import { isHsmName } from '../../../log/syntax/hsmId';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
 import { secondUsecs, weekUsecs } from '../../../log/time/units';
 import { formatUsers } from '../activity/actionWording';
@@ -143,19 +144,24 @@ class Growth {
       return l10n.t('another lockout of {0}', formatUsers(distinct(this.newlyLocked), false));
     if (this.isSlowSpray) return false;
     const names = this.newValues('users');
-    if (names.length === 0)
-      return !this.hadNoSenders && this.describeLate('users', 'further users ({0})');
+    if (names.length === 0) {
+      const late = this.describeLate('users', 'further users ({0})');
+      return late !== false && !this.hadNoSenders && late;
+    }
     return names.length === 1 ? l10n.t('user {0}', formatNames(names)) : formatUsers(names, false);
   }
 
   /**
    * Earlier versions lost senders, and naming those is no news. Up to 0.5.0, HSMs whose ids were missed could hide
-   * them all. Up to 0.15.2, so could the rows of a query that repeated events of the log.
+   * them all. Up to 0.15.2, so could the rows of a query that repeated events of the log, and a gap or a second HSM
+   * in a file that names none.
    */
   private get hadNoSenders(): boolean {
-    const { hsms, formerNames, logs } = this.context.facts.record;
+    const { hsms, formerNames, logs, gaps, hasGuessedHsms } = this.context.facts.record;
     if (logs.some(({ repeats }) => repeats !== undefined)) return true;
-    const wasUnnamed = hsms.some(({ name }) => formerNames.sourcesOf(name).length > 0);
+    if (gaps.some(({ hsm, isBeginning }) => !isBeginning && !isHsmName(hsm))) return true;
+    const wasUnnamed =
+      hasGuessedHsms || hsms.some(({ name }) => formerNames.sourcesOf(name).length > 0);
     return wasUnnamed && this.seen.covers?.users === undefined;
   }
 

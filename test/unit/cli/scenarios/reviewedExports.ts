@@ -59,3 +59,14 @@ export const releasedInputs = {
 } satisfies Record<string, (lines: readonly string[]) => Files>;
 
 export const releasedExports = exportsEvery(minute, 3);
+
+/** The same for files without an HSM's name, in which that version named no sender. */
+export const unnamedInputs = {
+  // The logout between two logins on one connection is missing.
+  'unnamed-gap': (lines) => {
+    const logins = Array.from({ length: 20 }, (_, at) => `${at + 1} a ${at + 100}.1 LOGIN app`);
+    const lost = ['30 a 100.1 -', '31 a 100.1 LOGIN other'];
+    return logsWith([...logins, ...lost, ...lines])['logs/hsm-aaaaaaaaaaa.log'] ?? '';
+  },
+  'unnamed-joined': (lines) => Object.values(logsWith(lines)).join(''),
+} satisfies Record<string, (lines: readonly string[]) => string>;
