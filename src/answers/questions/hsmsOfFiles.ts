@@ -12,6 +12,7 @@ interface Boot {
   highest: number;
   fromUsecs: number;
   toUsecs: number;
+  hasEndMarker: boolean;
 }
 
 /** Every boot is compared with every other, and only damaged logs have more. */
@@ -75,6 +76,7 @@ function findBoots(
         boot.files.add(file);
       }
       addEvent(boot, sequence, table.timeUsecs(row));
+      boot.hasEndMarker ||= table.opcode(row) === 'END_MARKER_OPCODE';
     }
     ofRows.push(boot);
   });
@@ -84,7 +86,7 @@ function findBoots(
 
 function createBoot(counter: bigint, partition: number): Boot {
   const spans = { lowest: Infinity, highest: -1, fromUsecs: Infinity, toUsecs: -Infinity };
-  return { counter, partition, files: new Set(), ...spans };
+  return { counter, partition, files: new Set(), hasEndMarker: false, ...spans };
 }
 
 function addEvent(boot: Boot, sequence: number, timeUsecs: number): void {
@@ -112,7 +114,10 @@ function findFirstBoots(boots: readonly Boot[], areParts: boolean): ReadonlyMap<
 
 /** Whether the HSM that wrote `last` goes on with `boot`. */
 function continues(boot: Boot, last: Boot, areParts: boolean): boolean {
-  if (boot.fromUsecs < last.toUsecs || boot.counter < last.counter) return false;
+  if (boot.fromUsecs < last.toUsecs) return false;
+  // The successor of a deleted HSM may have any counter, but it starts at 0x0.
+  if (boot.lowest === 0 && (last.hasEndMarker || boot.counter < last.counter)) return false;
+  if (boot.counter < last.counter) return areParts && boot.partition === last.partition;
   const isSameLog =
     boot.partition === last.partition ||
     boot.partition === 0 ||

@@ -100,6 +100,13 @@ describe('check of files that name no HSM', () => {
         assert.deepEqual(await check(kept.with(38, []).with(39, rewritten)), ['sequence-gap']);
       });
 
+      it('reports it although the later events have a lower reboot counter', async () => {
+        const rewritten = (kept[39] ?? []).map((one) =>
+          one.replace('counter : 0x10', 'counter : 0x1'),
+        );
+        assert.deepEqual(await check(kept.with(38, []).with(39, rewritten)), ['reboot-decrease']);
+      });
+
       for (const count of [5, 30]) {
         it(`reports only a lost day if just the last ${count} days are kept`, async () => {
           const checkLast = (...hsms: readonly Days[]) => {
@@ -120,6 +127,16 @@ describe('check of files that name no HSM', () => {
 
   it('passes the daily files of an HSM and of its successor, whose reboot counter is lower', async () => {
     assert.deepEqual(await findWarnings(inSharedFiles(ended, successor), ...nightly), []);
+  });
+
+  it('does not take the successor of a deleted HSM for its restart', async () => {
+    const replaced = buildDays('b', { to: 38, hasEnded: true });
+    const next = buildDays('b', { from: 38, counter: '0x20' });
+    const files = {
+      'logs/old.log': replaced.flat().join(''),
+      'logs/new.log': next.flat().join(''),
+    };
+    assert.deepEqual(await findWarnings(files), []);
   });
 
   it('does not take files apart whose handles differ, but whose numbers fit one HSM', async () => {
