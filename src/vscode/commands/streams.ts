@@ -148,12 +148,16 @@ export const openNewerEvents: CommandFactory = (context) => async (target?: vsco
         Promise.all(targets.map((uri) => fetchNewer(context, uri, signal))),
       ),
   );
+  const count = counts.reduce((sum, added) => sum + added, 0);
+  const [missing] = targets.flatMap((uri) => streams.get(uri)?.missing ?? []);
+  if (hasEnded && !isReplaced && missing === undefined) {
+    // The status bar would cut off how to reach later events.
+    void vscode.window.showInformationMessage(endedRangeMessage(count));
+    return;
+  }
   const outcome = isReplaced
     ? vscode.l10n.t('The connection has changed, so its newest events replaced the earlier ones.')
-    : (hasEnded ? endedRangeMessage : newerEventsMessage)(
-        counts.reduce((sum, added) => sum + added, 0),
-      );
-  const [missing] = targets.flatMap((uri) => streams.get(uri)?.missing ?? []);
+    : newerEventsMessage(count);
   // `missing` quotes an error, in which the status bar would render `$(…)` as icons.
   const message = missing === undefined ? `$(check) ${outcome}` : plainLabel(missing, 400);
   vscode.window.setStatusBarMessage(message, 8000);

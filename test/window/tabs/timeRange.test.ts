@@ -16,9 +16,9 @@ describe('Fetch Newer Events in the raw tab of a time range', () => {
     await window().waitForEditor('.hsmaudit');
   }
 
-  async function fetchNewer(outcome: string): Promise<void> {
+  async function fetchNewer(outcome: string, place = '.notification-toast'): Promise<void> {
     await window().runCommand('CloudHSM: Fetch Newer Events');
-    await window().page.locator('.statusbar-item', { hasText: outcome }).waitFor();
+    await window().page.locator(place, { hasText: outcome }).waitFor();
   }
 
   it('speaks only of a range that has ended, and says how to reach later events', async () => {
@@ -36,6 +36,6 @@ describe('Fetch Newer Events in the raw tab of a time range', () => {
 
   it('waits for new events in a range that has not ended', async () => {
     await openRange(labHsm(1));
-    await fetchNewer('No new events. CloudHSM delivers with some delay.');
+    await fetchNewer('No new events. CloudHSM delivers with some delay.', '.statusbar-item');
   });
 });
