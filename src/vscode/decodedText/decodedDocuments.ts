@@ -70,7 +70,7 @@ export interface HoldRequest {
   readonly isTail: boolean;
   /** Whether to read all of a cluster, however large. */
   readonly isWhole?: boolean;
-  /** Set if a tab is blank until the logs are read. */
+  /** Set if the user has no text until the logs are read. */
   readonly tabFetches?: TabFetches | undefined;
   readonly changed: () => void;
 }
@@ -330,8 +330,7 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     if (log !== undefined) return [withListings(log, this.listings?.of(source) ?? [])];
     released.signal.throwIfAborted();
     const changed = (): void => this.refreshGrown(source);
-    const isBlank = this.owners.isShown(view) && !this.documents.has(view.toString());
-    const tabFetches = isBlank ? this.streams.tabFetches : undefined;
+    const tabFetches = this.documents.has(view.toString()) ? undefined : this.streams.tabFetches;
     const held = getOrAdd(logs, source.toString(), () =>
       this.explored.hold({
         source,

@@ -145,6 +145,19 @@ describe('a tab that is restored while AWS does not answer', () => {
     await explorer.waitForCoverage(/^8 events/);
   });
 
+  it('offers Cancel again if the explorer’s cached events are then shown as text', async () => {
+    await openDecoded();
+    await reloadOffline();
+    await cancel();
+    await explorer.waitForCoverage(/^6 events.*was cancelled/s);
+    await toasts('Still fetching').waitFor({ state: 'detached' });
+    await window().runCommand('CloudHSM: Show as Text');
+    await window().notification(`Still fetching ${stream}.`);
+    await cancel();
+    await waitForLine(/^\d{4}-.* app/);
+    await incomplete().waitFor();
+  });
+
   it('shows the cached events of a cluster that was live on Cancel', async () => {
     await lab.showStreams();
     await explorer.open(labCluster);
