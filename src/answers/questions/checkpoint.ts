@@ -128,10 +128,10 @@ export function* checkpointLogSet({ logs }: LogSet, nowMs: number): Steps<Checkp
   const clusters = clustersOf(logs).flatMap((name) => findClusterId(name) ?? []);
   const [cluster, other] = new Set(clusters.filter(({ length }) => length >= minClusterIdLength));
   const grouped = new EventsByBoot();
-  for (const { log, name, locationOf } of logs) {
+  for (const { log, name } of logs) {
     const text = firstAuditText(log);
     if (other !== undefined || (text !== undefined && isRebuilt(text))) return undefined;
-    groupLogEvents(grouped, { log, locationOf }, name);
+    groupLogEvents(grouped, { log }, name);
     yield;
   }
   const { boots } = yield* hashNewEvents([], grouped.boots, { newHash });
