@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditLog } from '../../log/table/auditLog';
-import { firstStrayLine, readStrayText } from '../../log/table/strayRanges';
-import { otherTextStart } from '../../log/syntax/filler';
+import { findStrayRange, firstStrayLine, readStrayText } from '../../log/table/strayRanges';
 import { printable } from '../../log/text/printable';
 
 /** The prefix of a note: a line in a decoded view that is not an event. */
@@ -17,12 +16,10 @@ export function isNoteLine(line: string): boolean {
 
 /** A note about any non-blank text before a row's event. Pass `log.length` for the text after the last event. */
 export function describeTextBefore(log: AuditLog, row: number): string | undefined {
-  const { content, table } = log;
-  const start = row === 0 ? 0 : table.end(row - 1);
-  const end = row < table.length ? table.start(row) : content.length;
-  const first = otherTextStart(content, start, end);
-  if (first === end) return undefined;
-  const line = firstStrayLine(log, row, first, end).line + 1;
-  const text = readStrayText(log, row, first, end);
+  const range = findStrayRange(log, row);
+  if (range === undefined) return undefined;
+  const { start, end } = range;
+  const line = firstStrayLine(log, row, start, end).line + 1;
+  const text = readStrayText(log, row, start, end);
   return formatNoteLine(l10n.t('line {0} is not an audit event: {1}', line, printable(text, 80)));
 }

@@ -1,5 +1,5 @@
 /** Finds the fields of events in a piece of any document, without knowing its members or columns. */
-import { maxPrefixLength } from '../containers/lines/repeatedPrefix';
+import { maxPrefixLength } from '../syntax/linePrefix';
 import type { AuditField, CertificateField, LogEvent } from '../syntax/auditEvent';
 import { decodeEvent } from '../event/decodeEvent';
 import { commandTypeByName } from '../reference/commandTypes';

@@ -48,8 +48,8 @@ export function prefixEnd(text: string, first: number, end: number): number {
   return behind !== undefined && behind < end ? behind : first;
 }
 
-/** How far to search back for a prefix after a lost newline. */
-const maxPrefixLength = 400;
+/** No known tool writes a longer prefix. */
+export const maxPrefixLength = 400;
 
 /** A time that starts a prefix. Earlier digits belong to the value that lost its newline. */
 const timeAhead = /\d\d(?:\d\d-\d\d-\d\d[T ]|:\d\d:\d\d\t)/y;

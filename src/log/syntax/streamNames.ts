@@ -10,7 +10,11 @@ const levels = 'trace|debug|verbose|info|notice|warn|warning|err|error|severe|cr
 /** WEST is left out, because it is more likely a name. */
 const zones =
   'z|am|pm|utc|gmt|[ce]es?t|wet|[acemnp][ds]t|ak[ds]t|a[cew][ds]t|nz[ds]t|[bhijk]st|msk|sgt|hkt|brt|sast';
-const levelOrZone = new RegExp(String.raw`^(?:${levels}|${zones})(?:[+-]\d{1,4})?$`, 'i');
+const regionalZones = String.raw`(?:africa|america|asia|atlantic|australia|etc|europe|indian|pacific)/[\w/-]+`;
+const levelOrZone = new RegExp(
+  String.raw`^(?:${levels}|${zones}|${regionalZones})(?:[+-]\d{1,4})?$`,
+  'i',
+);
 
 export function isLevelOrZone(word: string): boolean {
   return levelOrZone.test(word);
@@ -23,7 +27,7 @@ export function isIpAddress(word: string): boolean {
 /** A word without the ASCII punctuation at its ends. */
 const bareWord = /[^\0-/:-@[-`{-~](?:.*[^\0-/:-@[-`{-~])?/;
 /** A long number, a date or a time: `1772438400.123`, `20260302T0857Z`. */
-const numeral = /^(?:\d[\d\W_]{2,}|\d{8}T[\d.]+Z?)$/;
+const numeral = /^(?:(?!\d{3}$)\d[\d\W_]{2,}|\d{8}T[\d.]+Z?)$/;
 
 /** Whether a word in a prefix may name a stream. Long numbers, punctuation, levels and time zones do not. */
 export function mayNameStream(word: string): boolean {

@@ -1,6 +1,8 @@
 import type { TextSpan } from '../syntax/auditEvent';
 import type { Steps } from '../collections/slices';
 import { lineEnd } from '../syntax/fieldLine';
+import { maxPrefixLength } from '../syntax/linePrefix';
+import { isUsualPrefix } from '../syntax/scriptPrefix';
 import { SpanLocator } from '../syntax/textPositions';
 import { nextMaskContext, maskSecrets } from '../text/secrets';
 import type { AuditLog } from './auditLog';
@@ -36,25 +38,46 @@ export function* summariseStrayText(log: AuditLog): Steps<StrayTextSummary | und
 }
 
 /** Yields each range of text outside events, and undefined where the caller may pause. */
-export function* findStrayRanges({
-  content,
-  table,
-}: AuditLog): Generator<StrayRange | undefined, void, undefined> {
-  const rangeBefore = (row: number): StrayRange | undefined => {
-    const end = row < table.length ? table.start(row) : content.length;
-    const start = otherTextStart(content, row === 0 ? 0 : table.end(row - 1), end);
-    return start === end ? undefined : { row, start, end };
-  };
+export function* findStrayRanges(
+  log: AuditLog,
+): Generator<StrayRange | undefined, void, undefined> {
+  const { table } = log;
   let row = 0;
   for (const { piece, rows } of table.parts()) {
     yield undefined;
     for (const behind = row + rows; row < behind; row = piece.form.isUnbroken ? behind : row + 1) {
-      const range = rangeBefore(row);
+      const range = findStrayRange(log, row);
       if (range !== undefined) yield range;
     }
   }
-  const last = rangeBefore(table.length);
+  const last = findStrayRange(log, table.length);
   if (last !== undefined) yield last;
+}
+
+/** The text outside events before a row's event. Pass `log.length` for the text after the last event. */
+export function findStrayRange(log: AuditLog, row: number): StrayRange | undefined {
+  const { content, table } = log;
+  const next = row < table.length ? table.start(row) : content.length;
+  const prefix = prefixBefore(log, row);
+  const isUsual =
+    prefix !== '' &&
+    isUsualPrefix(prefix, [prefixBefore(log, row - 1), prefixBefore(log, row + 1)]);
+  const end = isUsual ? next - prefix.length : next;
+  const start = otherTextStart(content, row === 0 ? 0 : table.end(row - 1), end);
+  if (start < end) return { row, start, end };
+  // A time is filler only on a line of its own.
+  return !isUsual && /\d/.test(prefix) ? { row, start: next - prefix.length, end } : undefined;
+}
+
+/** The text before a row's event on its first line. */
+function prefixBefore({ content, table }: AuditLog, row: number): string {
+  if (row < 0 || row >= table.length) return '';
+  const end = table.start(row);
+  if (end === 0 || content.charCodeAt(end - 1) === 0x0a) return ''; // fast path
+  const from = Math.max(row === 0 ? 0 : table.end(row - 1), end - maxPrefixLength - 1);
+  const text = content.slice(from, end);
+  const line = text.slice(text.lastIndexOf('\n') + 1);
+  return line.length > maxPrefixLength ? '' : line.trimStart();
 }
 
 /** How many characters before stray text are searched for a line that announces a password. */

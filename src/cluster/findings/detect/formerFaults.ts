@@ -1,7 +1,8 @@
 /** Rebuilds faults as earlier versions reported them, so that their reviews and baselines still match. */
 import { formerNamings } from '../../../log/search/formerNames';
+import { maxPrefixLength, readPrefix } from '../../../log/syntax/linePrefix';
 import type { ClusterRecord } from '../../record/clusterRecord';
-import { logOf, rowOf } from '../../record/recordLog';
+import { logOf, type RecordLog, rowOf } from '../../record/recordLog';
 import type { Fault } from '../activity/faults';
 
 export interface ArchiveFault extends Fault {
@@ -54,10 +55,19 @@ function listMisnamedFaults(
     const word =
       event === undefined
         ? formerNames.wordsOf(hsm)[0]
-        : logs[logOf(event)]?.formerOf?.(rowOf(event))?.stream;
+        : findFalseName(logs[logOf(event)], rowOf(event));
     return word === undefined ? present : { ...present, hsm: word, present };
   });
   return renamed.some(({ present }) => present) ? [renamed] : [];
+}
+
+/** An event that is read in place, as in an export that was appended to a raw log, still has its prefix. */
+function findFalseName(source: RecordLog | undefined, row: number): string | undefined {
+  const former = source?.formerOf?.(row);
+  if (former !== undefined || source?.log === undefined) return former?.stream;
+  const start = source.table.start(row);
+  const prefix = readPrefix(source.log.content.slice(start, start + maxPrefixLength), 0);
+  return prefix?.stream === undefined ? prefix?.word : undefined;
 }
 
 /** The lists of faults that version 0.5.0 may have had, when it did not recognise the ids of their HSMs. */

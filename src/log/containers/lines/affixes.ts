@@ -2,15 +2,10 @@
 import { findLine, knownLabel, lineEnd } from '../../syntax/fieldLine';
 import { isInUserName } from '../../syntax/freeText';
 import { hasHsmId } from '../../syntax/hsmId';
+import { areAlike } from '../../syntax/scriptPrefix';
 import { findClusterId, isIpAddress } from '../../syntax/streamNames';
 import { findOriginInPrefix, type RecordOrigin } from '../fields/recordOrigin';
-import {
-  areAlike,
-  type EventStart,
-  findEventStart,
-  isWholeStart,
-  listEventStarts,
-} from './eventStarts';
+import { type EventStart, findEventStart, isWholeStart, listEventStarts } from './eventStarts';
 import type { Remove } from './stripper';
 
 /** Its methods are called in the order of the text. */
@@ -98,7 +93,10 @@ export class Affixes {
     const cluster = own.cluster ?? known?.cluster;
     if (own.stream !== undefined) return { ...own, cluster };
     const former = { stream: this.decode(word) };
-    const isName = known?.stream !== undefined && !(isNumbered(start) && this.areCounters);
+    const isName =
+      known?.stream !== undefined &&
+      /[\p{L}\p{N}]/u.test(former.stream) &&
+      !(isNumbered(start) && this.areCounters);
     return isName ? { stream: former.stream, isGuess: true, cluster, former } : { cluster, former };
   }
 }
@@ -172,9 +170,12 @@ function hasFirstColumn(text: string): boolean {
   const column = start && findColumn(text, start.at, next?.first);
   if (start === undefined || column === undefined || isInUserName(text, column.at)) return false;
   if (knownLabel(text, text.lastIndexOf('\n', column.at) + 1) !== undefined) return true;
-  // On a line of its own, it may be the prefix of the next event.
-  const above = text.slice(0, start.at).trimEnd();
-  return !hasId(above.slice(above.lastIndexOf('\n') + 1));
+  // On a line of its own, it belongs to the next event if the first has such a line above it.
+  const above = text.slice(0, start.at).trimEnd().split('\n');
+  return (
+    !hasId(above.at(-1) ?? '') &&
+    !above.some((line) => lastColumn.test(line.slice(-maxColumnLength)))
+  );
 }
 
 /** A copy may have lost the prefix of its first event, so the next two count as well. */

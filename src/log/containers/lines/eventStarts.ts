@@ -1,9 +1,8 @@
 import { knownLabel, lineEnd, skipBlanks } from '../../syntax/fieldLine';
-import { isTimeWord } from '../../syntax/filler';
 import { type LinePrefix, prefixStart, readPrefix } from '../../syntax/linePrefix';
-import { isLevelOrZone } from '../../syntax/streamNames';
+import { mayBePrefix } from '../../syntax/scriptPrefix';
 import { findMatchEnd } from '../../text/matchAt';
-import { findLabelInLine, maxPrefixLength } from './repeatedPrefix';
+import { findLabelInLine } from './repeatedPrefix';
 
 /** The first line of an event, and the text before the event on that line. */
 export interface EventStart {
@@ -28,9 +27,6 @@ const wholeStart = new RegExp(
   'y',
 );
 
-/** A string in JSON or code, a line of Client SDK 5, or the zeroes of a damaged disk. */
-const noPrefix = /["']$|\] ThreadId\(|\0{3}/;
-
 /** Whether more of an event follows its start, unlike after a time that a text only mentions. */
 export function isWholeStart(text: string, at: number): boolean {
   return findMatchEnd(wholeStart, text, at) >= 0;
@@ -49,8 +45,7 @@ export function findEventStart(text: string, from: number): EventStart | undefin
       ((knownLabel(text, first) ?? 'time') !== 'time' ||
         (findLabelInLine(before)?.label ?? 'Time') !== 'Time');
     if (!isField || isWholeStart(text, at)) {
-      const isPrefix = !isField && before.length <= maxPrefixLength && !noPrefix.test(before);
-      return readStart(text, first, at, isPrefix ? before : '');
+      return readStart(text, first, at, !isField && mayBePrefix(before) ? before : '');
     }
     anyStart.lastIndex = lineEnd(text, at);
   }
@@ -69,22 +64,4 @@ function readStart(text: string, first: number, at: number, prefix: string): Eve
 export function* listEventStarts(text: string, start?: EventStart): Generator<EventStart, void> {
   for (let one = start; one !== undefined; one = findEventStart(text, lineEnd(text, one.at)))
     yield one;
-}
-
-/** Stands for a part of a prefix that changes from one event to the next. */
-const changing = '0';
-
-function listWords(prefix: string): readonly string[] {
-  return (prefix.match(/\0|[^\s\0[\](){}<>:,;|=]+/g) ?? [])
-    .filter((word, at, all) => word !== '\0' || all[at - 1] !== word)
-    .map((word) => (/\d/.test(word) || isTimeWord(word) || isLevelOrZone(word) ? changing : word));
-}
-
-/** Whether one script wrote two prefixes. They may differ in numbers, times and levels, and in one word. */
-export function areAlike(one: string, other: string): boolean {
-  if (one === '' || other === '') return false;
-  if (one.replace(/\d+/g, changing) === other.replace(/\d+/g, changing)) return true; // fast path
-  const [words, others] = [listWords(one), listWords(other)];
-  const differing = words.flatMap((word, at) => (word === others[at] ? [] : [word, others[at]]));
-  return words.length === others.length && differing.length <= 2 && !differing.includes(changing);
 }

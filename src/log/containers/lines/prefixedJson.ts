@@ -1,7 +1,8 @@
 import { lineEnd } from '../../syntax/fieldLine';
 import type { Container } from '../container';
 import { ContainerHead } from '../containerHead';
-import { findLabelInLine, maxPrefixLength, RepeatedPrefix } from './repeatedPrefix';
+import { maxPrefixLength } from '../../syntax/linePrefix';
+import { findLabelInLine, RepeatedPrefix } from './repeatedPrefix';
 import { Stripper, unwrapWithStripper, type Remove } from './stripper';
 
 /** Lines sampled for detection. */

@@ -1,13 +1,11 @@
 import { blankClass } from '../../text/blanks';
 import { labelPattern, fieldLabels } from '../../syntax/labels';
+import { maxPrefixLength } from '../../syntax/linePrefix';
 import { type RecordOrigin, findOriginInPrefix } from '../fields/recordOrigin';
 
 const labelAnywhere = new RegExp(
   `(?<![A-Za-z])(?:${labelPattern(fieldLabels)})(?=${blankClass}*:)`,
 );
-
-/** No known tool writes a longer prefix. */
-export const maxPrefixLength = 400;
 
 /** Finds the first known label in a line. */
 export function findLabelInLine(

@@ -172,6 +172,8 @@ export class RecordTemplates {
     const own = this.readAlone(record);
     // A damaged stream name is reported only for single events.
     if (own === undefined || !startsEvent(own.message) || own.stream?.includes('\ufffd')) return;
+    // Only single events keep a former reading.
+    if (own.former !== undefined) return;
     const layout = layoutOf(own, record);
     const expected = JSON.stringify(layout);
     const template = deriveTextTemplate(recordParts(record), (marked) => {

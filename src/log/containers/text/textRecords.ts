@@ -8,6 +8,8 @@ import {
 import { splitSegments, type Segment } from '../../syntax/segments';
 import { type ByteText, decodeByteText } from '../../syntax/byteText';
 import { readPrefix, type LinePrefix } from '../../syntax/linePrefix';
+import { isUsualPrefix } from '../../syntax/scriptPrefix';
+import { findEventStart } from '../lines/eventStarts';
 import { ForeignTextBuffer } from '../notes/foreignTextBuffer';
 import { RecordReader } from '../records/recordReader';
 
@@ -30,6 +32,9 @@ export class TextRecords extends RecordReader {
    * directly.
    */
   private lone: LonePrefix | undefined;
+  /** Other text on the line of the next event, and what stood there before the last. */
+  private custom: CustomPrefix | undefined;
+  private lastCustom = '';
   private readonly templates = this.newTemplates(
     (sink, options): RecordReader => new TextRecords(sink, options),
     true,
@@ -106,16 +111,31 @@ export class TextRecords extends RecordReader {
     const first = skipBlanks(text, segment.start, end);
     const own = readPrefix(text, first);
     const prefix = own ?? this.lone?.prefix;
-    this.reportOther(own === undefined ? this.lone : undefined);
+    this.reportOther(this.takeUsual(end) ?? (own === undefined ? this.lone : undefined));
     const start = contentStart(text, segment.start, end);
     // Remove the indentation that a tool added.
     const added = prefix?.form === 'toolkit' ? toolkitIndentation : indentationBefore(text, first);
     const printed = this.window.decode(start, end);
     const message = added === '' ? printed : printed.replaceAll(`\n${added}`, '\n');
+    const falseName = prefix?.stream === undefined ? prefix?.word : undefined;
     this.output.event(kind, message, this.locate(start, end), {
+      former: falseName === undefined ? undefined : { stream: decodeByteText(falseName) },
       stream: prefix?.stream && decodeByteText(prefix.stream),
       cluster: prefix?.cluster,
     });
+  }
+
+  /** The prefix of the event that ends at `end`, if a neighbour has a like one, as in an appended export. */
+  private takeUsual(end: number): CustomPrefix | undefined {
+    const { custom, lastCustom } = this;
+    this.custom = undefined;
+    this.lastCustom = custom?.text ?? '';
+    if (custom === undefined) return undefined;
+    const { text } = this.window;
+    const next = findEventStart(text, end);
+    const isNext = next !== undefined && this.window.isBlank(end, next.first);
+    const nextCustom = isNext ? text.slice(next.first, next.knownStart) : '';
+    return isUsualPrefix(custom.text, [lastCustom, nextCustom]) ? custom : undefined;
   }
 
   private addOther({ start, end }: Segment): void {
@@ -133,10 +153,12 @@ export class TextRecords extends RecordReader {
     add(lastLine, end);
     const prefix = lonePrefix(text.slice(lastLine, start + last.length));
     this.lone = prefix && { prefix, before };
+    const line = text.slice(lastLine, end);
+    this.custom = line.includes('\n') ? undefined : { text: line.trimStart(), before };
   }
 
   /** @param lone a trailing prefix to exclude, because it belongs to the next event */
-  private reportOther(lone?: LonePrefix): void {
+  private reportOther(lone?: Pick<LonePrefix, 'before'>): void {
     this.lone = undefined;
     this.accounted += this.other.length;
     const note = this.other.take(lone?.before);
@@ -156,6 +178,10 @@ interface LonePrefix {
   readonly prefix: LinePrefix;
   /** Bytes of foreign text before it. */
   readonly before: number;
+}
+
+interface CustomPrefix extends Pick<LonePrefix, 'before'> {
+  readonly text: string;
 }
 
 /** Parses a line that holds only a prefix. */

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import {
   type AffixedForm,
+  isoOf,
   misreadFiles,
   scriptPrefixes,
   taggedForm,
@@ -93,6 +94,27 @@ describe('what version 0.15.2 stored about a log whose affixes it misread @slow'
       const faults = runs[0]?.results.filter(({ ruleId }) => ruleId === 'not-audited') ?? [];
       assert.ok(faults.length > 0);
       for (const { baselineState } of faults) assert.notEqual(baselineState, 'new');
+    });
+  }
+
+  for (const [name, head] of Object.entries<AffixedForm>({
+    raw: ({ text }) => `${text}\n`,
+    prefixed: ({ text }) => `${isoOf(text)} ${text}\n`,
+  })) {
+    it(`applies the reviews of an export that was appended to a ${name} log`, async () => {
+      const appended = misreadFiles.bar?.(events) ?? {};
+      for (const [file, text] of Object.entries(appended)) {
+        const own = events.filter(({ hsm }) => file.includes(hsm)).slice(0, 3);
+        appended[file] = text.replace(
+          writeAffixed(own, scriptPrefixes.bar),
+          writeAffixed(own, head),
+        );
+      }
+      const files = { ...appended, ...stored.bar };
+      const openFault = /^high: .*\[not-audited\]/m;
+      const audit = (...args: string[]) => runCommand(['audit', 'logs', ...args], files);
+      assert.match((await audit()).stdout, openFault);
+      assert.doesNotMatch((await audit('--rules', 'rules')).stdout, openFault);
     });
   }
 

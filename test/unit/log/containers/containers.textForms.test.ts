@@ -144,7 +144,7 @@ describe('text containers', () => {
         records.map(({ message }) => message),
         events.map(({ message }) => message),
       );
-      assert.equal(reading.foreignCount, events.length - 3);
+      assert.equal(reading.foreignCount, 0);
     }
   });
 

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { detectContainer } from '../../../../../src/log/containers/containers';
+import { AuditLog } from '../../../../../src/log/table/auditLog';
+import { findStrayRanges } from '../../../../../src/log/table/strayRanges';
 import {
   type AffixedForm,
   consoleHeadings,
@@ -79,6 +81,7 @@ describe('a prefix that a script has put before each event', () => {
     ['EAST', 'WEST'],
     ['10.0.1.5', '10.0.2.7'],
     ['1', '2', '3'],
+    ['101', '102'],
     ['node1', 'node2'],
     ['Zürich', 'Genève'],
   ]) {
@@ -89,6 +92,19 @@ describe('a prefix that a script has put before each event', () => {
         events.map((_, at) => word(at)),
       );
     });
+  }
+
+  for (const word of ['—', '│', '→', 'Europe/Berlin']) {
+    it(`names no HSM by ${word}`, () =>
+      assert.deepEqual(
+        read(
+          writeAffixed(
+            events,
+            withWord(() => word),
+          ),
+        ),
+        unnamed,
+      ));
   }
 
   it('names no HSM by a counter that restarts, has a label or stays small', () => {
@@ -129,6 +145,39 @@ describe('a prefix that a script has put before each event', () => {
   });
 });
 
+describe('a prefix in a log that begins without any', () => {
+  const { epoch, brackets, labels, lineNumber, nul } = scriptPrefixes;
+
+  /** The places with stray text, as the index finds them and as records in chunks have them. */
+  function countStrayPlaces(form: AffixedForm, hasPrefix: (at: number) => boolean) {
+    const text = writeAffixed(events, (event, at) => (hasPrefix(at) ? form : clean)(event, at));
+    const inPlace = [...findStrayRanges(AuditLog.of(text))].filter((range) => range !== undefined);
+    return [inPlace.length, readBytes(text, [7, 300]).reading.foreignCount];
+  }
+
+  for (const [name, form] of Object.entries({ epoch, brackets, labels, lineNumber, nul })) {
+    it(`is left out of an appended export in the form ${name}`, () =>
+      assert.deepEqual(
+        countStrayPlaces(form, (at) => at >= 9),
+        [0, 0],
+      ));
+
+    it(`is stray text before single events in the form ${name}`, () =>
+      assert.deepEqual(
+        countStrayPlaces(form, (at) => at === 9 || at === 11),
+        [2, 2],
+      ));
+  }
+
+  it('is stray text if it has an id, which names nothing there', () => {
+    const withId: AffixedForm = ({ hsm, text }) => `${hsm}: ${text}\n`;
+    assert.deepEqual(
+      countStrayPlaces(withId, (at) => at === 9 || at === 10),
+      [2, 2],
+    );
+  });
+});
+
 describe('the stream’s name after each event', () => {
   const streams = events.map(({ hsm }) => hsm);
   for (const [name, form] of Object.entries<AffixedForm>(streamColumns)) {
@@ -156,6 +205,14 @@ describe('the stream’s name after each event', () => {
       stray: [],
     });
     assert.deepEqual(read(writeAffixed(logins, clean)).texts, own);
+  });
+
+  it('is not taken from the lines above the next event', () => {
+    const labelled = writeAffixed(
+      events,
+      ({ hsm, text }) => `Log Stream: ${hsm}\nTimestamp: ${isoOf(text)}\nMessage: ${text}\n\n`,
+    );
+    assert.deepEqual(read(labelled).streams, unnamed.streams);
   });
 
   it('must be an id', () => {
