@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
 import { auditLog, auditText, loginOf } from '../auditTexts';
 import {
   closeEditors,
@@ -191,6 +192,24 @@ describe('a key, user or session in an audit log', () => {
     const text = await vscode.workspace.openTextDocument(uri);
     const other = found.find((one) => one.uri.toString() === uri.toString());
     assert.equal(text.getText(other?.range), 'CN_GENERATE_KEY (0x17)');
+  });
+
+  it('has its definition in a script’s export if the search of a decoded view hides it', async () => {
+    const exported = log.replace(/^(?=Time)/gm, '2026-03-12T03:12:08Z INFO ');
+    const raw = await writeAndOpen('cluster-subjectsexp/export.hsmaudit', exported);
+    const view = await vscode.workspace.openTextDocument(
+      decodedViewUri({ sources: [raw.uri], search: 'CN_WRAP_KEY' }),
+    );
+    const [target] = await vscode.commands.executeCommand<vscode.Location[]>(
+      'vscode.executeDefinitionProvider',
+      view.uri,
+      view.positionAt(view.getText().lastIndexOf('990077') + 1),
+    );
+    const creation = exported.lastIndexOf('Time', exported.indexOf('CN_GENERATE_KEY'));
+    assert.deepEqual(
+      [target?.uri.toString(), target?.range.start.line],
+      [raw.uri.toString(), raw.positionAt(creation).line],
+    );
   });
 
   it('is highlighted wherever it recurs, but unrelated equal words are not', async () => {

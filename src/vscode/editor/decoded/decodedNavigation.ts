@@ -46,7 +46,11 @@ export class DecodedNavigation implements vscode.DefinitionProvider, vscode.Refe
     if (line !== undefined) return new vscode.Location(document.uri, new vscode.Position(line, 0));
     const named = view.logs[target.log];
     const source = this.sourceOf(document.uri, target.log);
-    // Positions in an unwrapped or partly read log do not match its source, and no editor opens an archived file.
+    // The events of an unwrapped document know their lines in it.
+    const rawLine = named && 'rawOffset' in named ? named.locationOf?.(target.row).line : undefined;
+    if (source !== undefined && rawLine !== undefined)
+      return new vscode.Location(source, new vscode.Position(rawLine - 1, 0));
+    // Positions in an unpacked or partly read log do not match its source, and no editor opens an archived file.
     if (
       named === undefined ||
       source === undefined ||
