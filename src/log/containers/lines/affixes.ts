@@ -131,7 +131,7 @@ function countsEvents(text: string, start: EventStart, ended: boolean): boolean 
 }
 
 /** Only an id names a stream here, because any other word could be the end of a value. */
-const lastColumn = /(?:^|(?<![ \t|,;-])[ \t|,;-]*[ \t|])((?:hsm|cluster)-[\w-]{8,64})[ \t\r]*$/;
+const lastColumn = /(?:^|(?<![ \t|,;-])[ \t|,;-]*[ \t|,;])((?:hsm|cluster)-[\w-]{8,64})[ \t\r]*$/;
 const maxColumnLength = 128;
 
 interface Column {
