@@ -18,16 +18,14 @@ const answerStarts = [
 
 const exportStart = /^(?:kind,time,|\{"v":\d+,"kind":)/;
 
-const jsonString = String.raw`"(?:[^"\\]|\\.)*"`;
-const cutString = String.raw`"(?:[^"\\]|\\.)*\\?$`;
-
+/** A query chooses its own columns. Other exports of a log look alike, so only what they lack counts. */
 const queryResultStarts = [
-  // The names of the columns. In the console's CSV, the first begins with `@`.
-  /^(?!@\S*,)[@\w"][^:\t\n]*\n/,
-  // A row as JSON, whose values are all strings. The head may end within it.
-  new RegExp(
-    String.raw`^\{(?=")(?:${jsonString}:${jsonString}[,}])*(?:\n|${jsonString}:${cutString})`,
-  ),
+  // A table.
+  /^(?:[\w(]*@\w+\)?|[@\w][^\s:]*(?: {2,}[^\s:]+)+)\r?\n/,
+  // CSV. The console writes an `@` before a name, a time as a number, or an event on several lines.
+  /^(?!@)[^\s:"]+\r\n(?!\d{13},|Time:)(?:[^"\r\n]|"[^"\r\n]*")*(?:\r\n|(?:"[^"\r\n]*)?$)/,
+  // JSON lines, with a field or function of Logs Insights.
+  /^\{(?:"[^"\n]*":"(?:[^"\\]|\\.)*",)*"(?:@message":"|\w+\([^"]*\)":"|@timestamp":"[\d-]+ )/,
 ];
 
 /** The first kilobyte of a file. */
@@ -46,8 +44,7 @@ export function beginsExport(head: string): boolean {
   return exportStart.test(head);
 }
 
-/** A query chooses its own columns, so other files can begin in the same way. */
-export function mayBeginQueryResult(head: string): boolean {
+export function beginsQueryResult(head: string): boolean {
   return queryResultStarts.some((start) => start.test(head));
 }
 

@@ -8,8 +8,8 @@ import { writesRawEvents } from './outputFormat';
 import {
   beginsAnswer,
   beginsExport,
+  beginsQueryResult,
   hasTableHeader,
-  mayBeginQueryResult,
   readHead,
 } from './outputHeads';
 
@@ -23,7 +23,7 @@ export async function assertKeepsRawLog(
   // Only a regular file has an id. A pipe must not be read.
   if (io.identify?.(file)?.id === undefined || writesRawEvents(command, args)) return;
   for (const member of await io.filesOf(file)) {
-    if (await isRawLog(member, command, io))
+    if (await isRawLog(member, io))
       throw new HumanError(
         l10n.t(
           'it holds a log, and may be the only copy. Give --output another file, or delete this one first.',
@@ -33,11 +33,10 @@ export async function assertKeepsRawLog(
 }
 
 /** Output of this program can be read as a log too, but can be made again. */
-async function isRawLog(file: string, { name }: CliCommand, io: Io): Promise<boolean> {
+async function isRawLog(file: string, io: Io): Promise<boolean> {
   const role = await probeFile(file, io);
   if (role !== 'audit-log' && role !== 'client-log') return false;
   const head = await readHead(file, io);
-  if (beginsExport(head) || beginsAnswer(head)) return false;
-  if (name === 'query' && mayBeginQueryResult(head)) return false;
+  if (beginsExport(head) || beginsAnswer(head) || beginsQueryResult(head)) return false;
   return role === 'audit-log' || !hasTableHeader(head);
 }

@@ -49,6 +49,10 @@ describe('--output over an existing file', () => {
     'download.json': JSON.stringify({ events: [{ timestamp, message }] }, null, 4),
     'firehose.json': JSON.stringify({ ...subscription, logEvents: [{ timestamp, message }] }),
     'console.csv': `@timestamp,@message\n2026-03-12 00:00:00.000,"${message}"\n`,
+    'stream.csv': `timestamp,message\n${timestamp},"${message}"\n`,
+    'titled.log': `March\r\n${message}`,
+    'events.ndjson': `${JSON.stringify({ timestamp: String(timestamp), message })}\n`,
+    'application.log': `${JSON.stringify({ '@timestamp': '2026-03-12T00:00:01Z', level: 'error', message: 'C_Sign failed: CKR_DEVICE_ERROR' })}\n`,
     'cloudhsm-pkcs11.log': clientLog,
   };
   for (const [name, content] of Object.entries(logs)) {
@@ -83,6 +87,7 @@ describe('--output over an existing file', () => {
     'life --user signer --format json',
     'checkpoint',
     'query --query fields+@timestamp,@message',
+    'query --query stats+latest(@message) --format ndjson',
     'query --query fields+@timestamp,@message --format csv',
     'query --query fields+@timestamp,@message --format ndjson',
   ]) {
@@ -92,6 +97,14 @@ describe('--output over an existing file', () => {
       const second = await write(line, 'out');
       assert.equal(second.code, first.code);
       assert.doesNotMatch(second.stderr, /out: /);
+    });
+  }
+
+  for (const format of ['csv', 'ndjson']) {
+    it(`lets another command replace the result of a query as ${format}`, async () => {
+      await write(`query --query fields+@timestamp,@message --format ${format}`, 'out');
+      assert.match(readFileSync(pathOf('out'), 'utf8'), /CN_LOGIN/);
+      assert.equal((await write('summary', 'out')).code, 0);
     });
   }
 
