@@ -58,7 +58,7 @@ export class SenderFetch {
     const held = new ScratchFile();
     const sizes: number[] = [];
     try {
-      for await (const entries of this.fetch(range)) {
+      for await (const entries of this.fetch({ range, last: undefined })) {
         who.attribute(logs.period, indexFetchedEvents(entries));
         earlier.observe(entries);
         const bytes = serialize(entries);
@@ -89,7 +89,7 @@ export class SenderFetch {
     }
   }
 
-  /** Adds the logins. After a recent one of a searched user, it adds every event, because a gap could hide another login. */
+  /** Adds the logins. After a recent one of a searched user, it adds the events since, because a gap could hide another login. */
   private async addHistory(
     who: SenderAttribution,
     changes: readonly LoginChange[],
@@ -98,22 +98,40 @@ export class SenderFetch {
     const searched = changes.filter(
       ({ user }) => user !== undefined && this.request.nameTests.some((isMatch) => isMatch(user)),
     );
-    const fromMs = searched
+    const [first] = searched
       .filter(({ eventsSince }) => eventsSince <= maxEventsSince)
-      .reduce((least, { entry }) => Math.min(least, entry.event.timestamp - copyMarginMs), toMs);
-    const isOld = ({ entry }: LoginChange): boolean => entry.event.timestamp < fromMs;
+      .map(({ entry }) => entry)
+      .sort(byTime);
+    const recent = first === undefined ? [] : await this.fetchSince(first, toMs);
+    const read = new Set(recent.map(({ event }) => event.message));
+    const isOld = ({ entry }: LoginChange): boolean => !read.has(entry.event.message);
     this.hasOldLogin ||= searched.some(isOld);
     const old = changes.filter(isOld).map(({ entry }) => entry);
-    old.sort((one, other) => compareEvents(one.event, other.event));
-    who.addExcerpt(logs.logins, indexFetchedEvents(old));
-    if (fromMs === toMs) return;
-    for await (const entries of this.fetch({ from: fromMs, to: toMs }))
-      who.attribute(logs.beforePeriod, indexFetchedEvents(entries));
+    who.addExcerpt(logs.logins, indexFetchedEvents(old.toSorted(byTime)));
+    who.attribute(logs.beforePeriod, indexFetchedEvents(recent.toSorted(byTime)));
   }
 
-  private async *fetch(range: MsRange): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const fetched = new OrderedFetch({ ...this.request, range, last: undefined });
+  /** Reads the events since a recent login. Another HSM can be far busier, so only its last ones are read. */
+  private async fetchSince(login: StreamEvent, toMs: number): Promise<readonly StreamEvent[]> {
+    const range = { from: login.event.timestamp - copyMarginMs, to: toMs };
+    const batches = [];
+    for (const stream of this.request.streams) {
+      const last = stream.name === login.stream.name ? undefined : { count: maxEventsSince };
+      for await (const entries of this.fetch({ range, streams: [stream], last }))
+        batches.push(entries);
+    }
+    return batches.flat();
+  }
+
+  private async *fetch(
+    part: Partial<RangeRequest>,
+  ): AsyncGenerator<readonly StreamEvent[], void, undefined> {
+    const fetched = new OrderedFetch({ ...this.request, ...part });
     yield* fetched.events();
     this.unread = [...fetched.unread, ...this.unread];
   }
+}
+
+function byTime(one: StreamEvent, other: StreamEvent): number {
+  return compareEvents(one.event, other.event);
 }

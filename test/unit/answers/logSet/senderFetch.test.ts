@@ -95,6 +95,34 @@ describe('a search by sender in CloudWatch', () => {
     }
   });
 
+  it('reads little of a busy HSM for a login on a quiet one', async () => {
+    const busy = Array.from({ length: 8000 }, (_, at) => `${at + 10} b 2.1 WRAP_KEY 7`);
+    seedScript('0 a 1.1 LOGIN alice', '5 b 2.1 LOGIN bob', ...busy, '9001 a 1.1 WRAP_KEY 8');
+    const { rows, stderr } = await find('fetch', '--where', 'by:alice', ...period);
+    assert.equal(rows.length, 1);
+    assert.doesNotMatch(stderr, /not checked for a gap/);
+    const starts = endpoint.requests
+      .map(({ input }) => input as Record<string, unknown>)
+      .filter(({ logStreamName: name, limit }) => String(name).endsWith('b') && limit !== 1001)
+      .map(({ startTime }) => Number(startTime));
+    assert.ok(starts.length > 0);
+    assert.ok(Math.min(...starts) > scriptStartUsecs / 1000 + 6000_000);
+  });
+
+  it('keeps the sender across a gap for which another HSM vouches', async () => {
+    seedScript(
+      ...[
+        '0 a 1.1 LOGIN alice',
+        '0.1 b 1.1 LOGIN alice',
+        '20 a 1.1 WRAP_KEY 7',
+        '50 a 1.1 -',
+        '60 a 1.1 WRAP_KEY 7',
+      ],
+      ...['900 b 1.1 WRAP_KEY 7', '9001 a 1.1 WRAP_KEY 8'],
+    );
+    assert.equal(await compareWithDecode('fetch', '--where', 'by:alice', ...period), 1);
+  });
+
   it('still sees a gap in the period after an old login', async () => {
     seedScript(
       ...['0 a 1.1 LOGIN alice', ...exports(1, 1, 1100)],
