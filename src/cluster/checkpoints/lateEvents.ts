@@ -45,7 +45,7 @@ export function findLateRows(
   // The checkpoint has those that arrived while it was being made, which are the first.
   const late = new Set(
     rows
-      .filter((row) => receivedUsecs(row) - found.timeUsecs(row) <= maxLatenessUsecs)
+      .filter((row) => Math.abs(receivedUsecs(row) - found.timeUsecs(row)) <= maxLatenessUsecs)
       .sort((one, other) => receivedUsecs(other) - receivedUsecs(one))
       .slice(0, rows.length - block.events),
   );

@@ -113,6 +113,16 @@ describe('a certificate event that arrives after a checkpoint', () => {
     });
   }
 
+  it('is a change if its text is dated days after its arrival', async () => {
+    const ahead = (minutes: number, ingestionTime: number) =>
+      certificate(3 * 24 * 60 + minutes, ingestionTime);
+    const events = [...hashed, ahead(10, startMs), ahead(30, startMs)];
+    store(events);
+    await saveCheckpoint();
+    store([...events, ahead(20, soonAfterMs)]);
+    assert.deepEqual(await verify(), [1, 'changed certi 03-05']);
+  });
+
   it('is a change in the stream of an HSM, and in a file, which cannot prove its arrival', async () => {
     endpoint.store.seed(logGroup, hsmA, [late]);
     assert.deepEqual(await verify(), [1, 'changed certi 03-02']);
