@@ -7,7 +7,7 @@ import {
 } from '../../syntax/fieldLine';
 import { splitSegments, type Segment } from '../../syntax/segments';
 import { type ByteText, decodeByteText } from '../../syntax/byteText';
-import { readPrefix, type LinePrefix } from '../../syntax/linePrefix';
+import { maxPrefixLength, readPrefix, type LinePrefix } from '../../syntax/linePrefix';
 import { isUsualPrefix } from '../../syntax/scriptPrefix';
 import { findEventStart } from '../lines/eventStarts';
 import { ForeignTextBuffer } from '../notes/foreignTextBuffer';
@@ -131,10 +131,10 @@ export class TextRecords extends RecordReader {
     this.custom = undefined;
     this.lastCustom = custom?.text ?? '';
     if (custom === undefined) return undefined;
-    const { text } = this.window;
-    const next = findEventStart(text, end);
-    const isNext = next !== undefined && this.window.isBlank(end, next.first);
-    const nextCustom = isNext ? text.slice(next.first, next.knownStart) : '';
+    // Only so far, because one line may hold a huge number of events.
+    const after = this.window.text.slice(end, end + 2 * maxPrefixLength).trimStart();
+    const next = findEventStart(after, 0);
+    const nextCustom = next?.first === 0 ? after.slice(0, next.knownStart) : '';
     return isUsualPrefix(custom.text, [lastCustom, nextCustom]) ? custom : undefined;
   }
 
