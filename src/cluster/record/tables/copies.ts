@@ -1,4 +1,6 @@
+import type { Verb } from '../../../log/reference/opcode';
 import type { ExactNumber } from '../../../log/text/exactNumber';
+import { verbOf } from '../commands';
 import { logOf, noEvent, type EventRef, rowOf } from '../recordLog';
 import { IntegerList, none, NumberList } from './columns';
 import {
@@ -15,6 +17,14 @@ import {
 export const copyDelayUsecs = 10_000_000;
 /** A client that is refused may try again on another HSM, so the copy of a failure must be closer. */
 const failureDelayUsecs = 1_000_000;
+/** A change of a user or of the quorum is sent to every HSM, so a slow one's event is hardly another command. */
+const changeDelayUsecs = 60_000_000;
+const changeVerbs = new Set<Verb | undefined>([
+  'createUser',
+  'deleteUser',
+  'resetPassword',
+  'changeQuorum',
+]);
 
 /** Pairs the events that several HSMs record for one command. The first is the original, the rest are copies. */
 export class Copies {
@@ -54,10 +64,11 @@ export class Copies {
   ): PendingCommand | undefined {
     let recent = this.commands.get(command);
     if (recent === undefined) {
+      const successDelay = changeVerbs.has(verbOf(command)) ? changeDelayUsecs : copyDelayUsecs;
       // A failure's copy may seem later by as much as the estimate of the clocks is wrong.
       const delay = hasFailed
         ? Math.min(failureDelayUsecs + this.clockErrorUsecs, copyDelayUsecs)
-        : copyDelayUsecs;
+        : successDelay;
       this.commands.set(command, (recent = new RecentCommands(delay)));
     }
     const original = this.pairAmong(recent, target, event, by);
