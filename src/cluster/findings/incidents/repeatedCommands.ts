@@ -1,5 +1,5 @@
 /** Finds the commands that were sent again since a review or a baseline, on the keys and users that it has seen. */
-import { dayUsecs, secondUsecs } from '../../../log/time/units';
+import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import { dayOf, endUsecsOf, itemTimesUsecs } from '../../series';
 import type { AuditContext } from '../activity/auditContext';
 import type { ActionRow } from '../activity/tables/actionTable';
@@ -31,8 +31,9 @@ export function listRepeatedCommands(
   context: AuditContext,
 ): readonly ActionRow[] {
   const rows = listRepeatable(finding.whole ?? finding);
-  // A stream that lags can deliver a command from before the end of a baseline's period.
-  const endUsecs = Math.min(throughUsecs, (lastUsecs ?? Infinity) + secondUsecs);
+  // A stream that lags can deliver a command from before the end of a baseline's period. The baseline may have had
+  // its last command from a query, in whole milliseconds.
+  const endUsecs = Math.min(throughUsecs, (lastUsecs ?? Infinity) + msToUsecs(1));
   const seen = rows.filter(({ timeUsecs }) => timeUsecs < endUsecs);
   if (seen.length === 0 || context.isRegular(itemTimesUsecs(seen))) return [];
   const isFrequent =
