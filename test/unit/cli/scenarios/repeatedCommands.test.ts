@@ -57,6 +57,9 @@ describe('a command that is repeated after a review or a baseline', () => {
   });
 
   const deletion = (second: number, hsm: string) => `${second} ${hsm} 900.1 DESTROY_OBJECT 262200`;
+  const adminLogin = onBothHsms(startSecond - 30, '902.1 LOGIN admin');
+  const onUser = (second: number, hsm: string, opcode = 'CHANGE_PSWD') =>
+    `${startSecond + second} ${hsm} 902.1 ${opcode} admin2`;
   const cases: Record<string, [seen: readonly string[], more: readonly string[], code: 0 | 1]> = {
     'one more export': [one, exportsEvery(0, 1, undefined, startSecond + 10 * minute), 1],
     'an export that a lagging stream delivers after later events': [
@@ -92,6 +95,21 @@ describe('a command that is repeated after a review or a baseline', () => {
       [deletion(startSecond + 5 * minute, 'b')],
       0,
     ],
+    'another HSM’s copy of a new admin, 30 seconds later': [
+      [...adminLogin, onUser(0, 'a', 'CREATE_CO')],
+      [onUser(30, 'b', 'CREATE_CO')],
+      0,
+    ],
+    'another HSM’s late copies of two password resets': [
+      [...adminLogin, onUser(0, 'a'), onUser(20, 'a')],
+      [onUser(30, 'b'), onUser(50, 'b')],
+      0,
+    ],
+    'a further password reset that only the second HSM has logged yet': [
+      [...adminLogin, onUser(0, 'a'), onUser(0.02, 'b')],
+      [onUser(30, 'b')],
+      1,
+    ],
     'the second event of an export': [
       one,
       [`${startSecond + 1.1} a 900.1 NIST_AES_WRAP 524400`],
@@ -119,6 +137,13 @@ describe('a command that is repeated after a review or a baseline', () => {
     assert.deepEqual(await exitCodes(after, rules, last), [0, 0]);
   });
 
+  it('fails a baseline for an export that arrives late, within a second of the last one', async () => {
+    const seen = [...one, ...laterLogin(startSecond + minute)];
+    const last = await baselineOf(logsWith(seen));
+    const files = logsWith([...seen, `${startSecond + 0.5} b 900.1 WRAP_KEY 262200`]);
+    assert.equal((await audit({ ...files, last }, '--baseline', 'last')).code, 1);
+  });
+
   it('fails an audit that renews its baseline each time only at powers of two and on a new day @slow', async () => {
     // The 22nd export is the first after midnight.
     const logsOf = (count: number) => logsWith(exportsEvery(40 * minute, count));
@@ -142,8 +167,8 @@ describe('the incident of a new job', () => {
     return (await audit({ ...logsWith(commands), rules }, '--rules', 'rules')).code;
   };
 
-  it('names an exception that accepts the job, but not a key that was exported once beside it', async () => {
-    const theft = exportsEvery(0, 1, [262999], startSecond + 7 * minute);
+  it('names an exception that accepts the job, but not a key that was exported briefly beside it', async () => {
+    const theft = exportsEvery(5, 2, [262999], startSecond + 7 * minute);
     const exception = await exceptionIn([...job(1), ...theft]);
     assert.deepEqual(JSON.parse(exception ?? ''), {
       rule: 'key-exported',
@@ -156,9 +181,28 @@ describe('the incident of a new job', () => {
     assert.equal(await exitCodeWith(exception, [...job(3), ...theft]), 1);
   });
 
-  it('names one without keys if the job exports another key each time', async () => {
+  it('names one for new keys only, if the job exports the keys that it has just made', async () => {
+    const fresh = (count: number) =>
+      Array.from({ length: count }, (_, at) => [
+        `${startSecond + at * 20 * minute} a 900.1 GENERATE_KEY ${300_000 + at}`,
+        `${startSecond + at * 20 * minute + 1} a 900.1 WRAP_KEY ${300_000 + at}`,
+      ]).flat();
+    const theft = exportsEvery(0, 1, [262999], startSecond + 7 * minute);
+    const exception = await exceptionIn(fresh(20));
+    assert.equal(await exitCodeWith(exception, fresh(60)), 0);
+    assert.equal(await exitCodeWith(exception, [...fresh(60), ...theft]), 1);
+  });
+
+  it('names the keys of a job that has thirty', async () => {
+    const keys = Array.from({ length: 30 }, (_, at) => 300_000 + at);
+    assert.match((await exceptionIn(exportsEvery(5 * minute, 90, keys))) ?? '', /"300029"/);
+  });
+
+  it('names one without keys, and says what that risks, if the job exports another old key each time', async () => {
     const keys = Array.from({ length: 60 }, (_, at) => 300_000 + at);
-    const exception = await exceptionIn(exportsEvery(20 * minute, 20, keys));
+    const commands = exportsEvery(20 * minute, 20, keys);
+    assert.match((await audit(logsWith(commands))).stdout, /would also accept a misuse/);
+    const exception = await exceptionIn(commands);
     assert.equal(await exitCodeWith(exception, exportsEvery(20 * minute, 60, keys)), 0);
   });
 
