@@ -9,7 +9,7 @@ import {
   waitForLineCount,
 } from '../streams/editorPositions';
 import { parseExplorerUri } from '../addresses/explorerAddress';
-import { parseStreamUri } from '../addresses/streamAddress';
+import { parseStreamUri, streamUri } from '../addresses/streamAddress';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { parseTrailUri } from '../addresses/trailAddress';
 import { plainLabel } from '../ui/plainLabel';
@@ -21,7 +21,7 @@ import { clusterFromLogGroup } from '../../sources/model/logGroup';
 import type { MsRange } from '../../log/time/units';
 import type { CommandFactory, CommandContext } from './context';
 import { withCancellableProgress } from '../ui/progress';
-import { offerRemedy } from '../ui/remedies';
+import { offerRemedy, showError } from '../ui/remedies';
 import { pickStreamRow } from './pickers/rowPick';
 import { type Alternative, LongStreamQuestion } from './longStreamQuestion';
 import { activeTabUri, allTabs, sameUri, textTabUris } from '../platform/openTexts';
@@ -151,8 +151,9 @@ export const openNewerEvents: CommandFactory = (context) => async (target?: vsco
   const count = counts.reduce((sum, added) => sum + added, 0);
   const [missing] = targets.flatMap((uri) => streams.get(uri)?.missing ?? []);
   if (hasEnded && !isReplaced && missing === undefined) {
-    // The status bar would cut off how to reach later events.
-    void vscode.window.showInformationMessage(endedRangeMessage(count));
+    offerLaterEvents(context, targets, count).catch((error: unknown) => {
+      if (!isCancellation(error)) void showError(asHumanError(error));
+    });
     return;
   }
   const outcome = isReplaced
@@ -207,12 +208,26 @@ function newerEventsMessage(count: number): string {
     : vscode.l10n.t('{0} newer events came in.', count);
 }
 
-/** A time range that has ended can only gain events that were delivered late. */
-function endedRangeMessage(count: number): string {
+/** A time range that has ended can only gain events that were delivered late. The rest are in its whole stream. */
+async function offerLaterEvents(
+  context: CommandContext,
+  ranges: readonly vscode.Uri[],
+  count: number,
+): Promise<void> {
   const { t } = vscode.l10n;
-  const rest = t('For later ones, run Open Stream as Raw Text.');
-  if (count === 0) return `${t('This time range has no more events.')} ${rest}`;
-  return `${count === 1 ? t('1 event of this time range came in.') : t('{0} events of this time range came in.', count)} ${rest}`;
+  const added =
+    count === 1
+      ? t('1 event of this time range came in.')
+      : t('{0} events of this time range came in.', count);
+  const outcome = count === 0 ? t('This time range has no more events.') : added;
+  const message = `${outcome} ${t('For later ones, open its stream.')}`;
+  if (!(await vscode.window.showInformationMessage(message, t('Open Stream as Raw Text')))) return;
+  for (const { connection, logGroup, stream } of ranges.flatMap(
+    (uri) => parseStreamUri(uri) ?? [],
+  )) {
+    const uri = streamUri({ connection, logGroup, stream });
+    await context.streams.owners.during([uri], () => showNewestEvents(context, uri));
+  }
 }
 
 /**

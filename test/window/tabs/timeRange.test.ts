@@ -28,10 +28,12 @@ describe('Fetch Newer Events in the raw tab of a time range', () => {
     seed(old.slice(0, 4));
     await openRange(labHsm(3));
     seed(labEntries(Date.now() - 60_000, 8).slice(6));
-    await fetchNewer('This time range has no more events. For later ones, run Open Stream as Raw');
+    await fetchNewer('This time range has no more events. For later ones, open its stream.');
     await takePicture(window(), 'range-ended');
     seed(old.slice(4));
     await fetchNewer('2 events of this time range came in. For later ones');
+    await window().page.getByRole('button', { name: 'Open Stream as Raw Text' }).last().click();
+    await window().waitForEditor(`${labHsm(3)}.hsmaudit`);
   });
 
   it('waits for new events in a range that has not ended', async () => {
