@@ -4,22 +4,18 @@ import type { AuditLog } from '../table/auditLog';
 import type { EventTable } from '../table/eventTable';
 
 /** Each value has its fixed place, and is undefined if the event does not give it. */
-export type Values = readonly (string | undefined)[];
+export type Values = readonly (string | number | bigint | undefined)[];
 
-/** The values of an event, other than its time, stream and sequence number. */
-export interface EventValues {
-  readonly printed: Values;
-  /** With those that a built-in query would compute from them: one list for each role that the event names. */
-  readonly implied: readonly Values[];
-}
-
-/** @param log has the event's text. Without it, lines that the index has no column for are left out. */
-export function readEventValues(table: EventTable, row: number, log?: AuditLog): EventValues {
+/**
+ * The values of an event, other than its time, stream and sequence number.
+ * @param log has the event's text. Without it, lines that the index has no column for are left out.
+ */
+export function readEventValues(table: EventTable, row: number, log?: AuditLog): Values {
   const { commandType, logType, userType, responseText, has = 0 } = table.facts(row) ?? {};
   const hasOtherLines = (has & (Has.otherLabel | Has.otherText | Has.repeated)) !== 0;
   const { changedUser, changedType, rest } =
     log && hasOtherLines ? readOtherLines(log, row) : noLines;
-  const values = [
+  return [
     table.opcode(row),
     table.exactSession(row),
     table.rebootCounter(row),
@@ -38,14 +34,19 @@ export function readEventValues(table: EventTable, row: number, log?: AuditLog):
     table.targetUser(row),
     ...detailFields.map((field) => table.detail(row, field)),
     rest,
-  ].map((value) => value?.toString());
-  const user = table.targetUser(row) ?? table.user(row);
-  const targetType = table.detail(row, 'targetUserType')?.split(' ', 1)[0];
-  const types = new Set([changedType ?? targetType ?? userType, changedType ?? userType]);
-  return {
-    printed: [...values, changedUser, changedType],
-    implied: Array.from(types, (type) => [...values, changedUser ?? user, type]),
-  };
+    changedUser,
+    changedType,
+  ];
+}
+
+/** An event's values with the two that the query `user-changes` would compute: one list for each role that it names. */
+export function readImpliedValues(table: EventTable, row: number, log?: AuditLog): Values[] {
+  const values = readEventValues(table, row, log);
+  const user = values.at(-2) ?? table.targetUser(row) ?? table.user(row);
+  const userType = table.facts(row)?.userType;
+  const targetType = table.detail(row, 'targetUserType')?.split(' ', 1)[0] ?? userType;
+  const types = new Set([values.at(-1) ?? targetType, values.at(-1) ?? userType]);
+  return Array.from(types, (type) => values.toSpliced(-2, 2, user, type));
 }
 
 /** The lines that the index has no column for. */

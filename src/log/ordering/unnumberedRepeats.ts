@@ -1,4 +1,3 @@
-import { inBatches } from '../collections/batches';
 import { addTo, getOrAdd } from '../collections/maps';
 import type { Steps } from '../collections/slices';
 import type { TablePiece } from '../scan/tablePiece';
@@ -7,7 +6,7 @@ import type { EventTable } from '../table/eventTable';
 import { tallyOf } from '../table/pieceTally';
 import { msToUsecs, usecsToMs } from '../time/units';
 import { isUnnumbered, isUnnumberedRow, logIdentityOf } from './distinctEvents';
-import { type EventValues, readEventValues, type Values } from './eventValues';
+import { readEventValues, readImpliedValues, type Values } from './eventValues';
 
 /** A log, or a batch of one. */
 export interface ComparedPart {
@@ -28,14 +27,20 @@ interface Row {
   readonly run: number;
 }
 
-/** What an event says. */
-interface Statement extends EventValues {
+/** When and where an event was logged. */
+interface Origin {
   readonly timeUsecs: number;
   readonly stream: string | undefined;
 }
 
-interface NumberedEvent extends Statement {
+/** An event that may stand for rows. It is a copy of what it says, so that its batch need not be kept. */
+interface Original extends Origin {
+  readonly implied: readonly Values[];
+}
+
+interface NumberedEvent extends Original {
   readonly file: number;
+  readonly identity: string;
 }
 
 /** About a millisecond of work. */
@@ -53,8 +58,8 @@ export class UnnumberedRepeats {
   readonly files = new Set<number>();
   /** By Unix ms, because CloudWatch gives no finer times. */
   private readonly rows = new Map<number, Row[]>();
-  /** By Unix ms, and then by what identifies an event. */
-  private readonly numbered = new Map<number, Map<string, NumberedEvent[]>>();
+  /** The numbered events of those milliseconds. */
+  private readonly numbered = new Map<number, NumberedEvent[]>();
   private firstMs = Infinity;
   private lastMs = -Infinity;
   private latest = { file: -1, ms: NaN, run: 0 };
@@ -88,25 +93,23 @@ export class UnnumberedRepeats {
   *addNumbered(part: ComparedPart): Steps<void> {
     if (!this.needs(part.file)) return;
     const { table } = part;
-    const addRange = (from: number, to: number): void => {
-      for (let row = from; row < to; row++) {
-        const ms = msOf(table.timeUsecs(row));
-        if (ms >= this.firstMs && ms <= this.lastMs && this.rows.has(ms)) this.addEvent(part, row);
-      }
-    };
-    yield* inBatches(0, table.length, addRange, 16 * rowsPerStep);
+    for (const { piece, rows, first } of table.parts()) {
+      const { times } = tallyOf(piece, rows);
+      if (msOf(times.first) > this.lastMs || msOf(times.last) < this.firstMs) continue;
+      for (let row = first; row < first + rows; row++)
+        if (this.rows.has(msOf(table.timeUsecs(row)))) this.addEvent(part, row);
+      yield;
+    }
   }
 
-  /** Of an event that several logs have, only the first copy counts, as in every answer. */
   private addEvent(part: ComparedPart, row: number): void {
-    const { table } = part;
+    const { table, log, file } = part;
     const sequence = table.exactSequence(row);
     if (sequence === undefined) return;
-    const event = { ...readStatement(part, row), file: part.file };
-    const ofMs = getOrAdd(this.numbered, msOf(event.timeUsecs), () => new Map());
-    const identity = `${sequence} ${table.exactSession(row)} ${table.opcode(row)}`;
-    if (!ofMs.get(identity)?.some((copy) => agree(copy.stream, event.stream)))
-      addTo(ofMs, identity, event);
+    const { timeUsecs, stream } = readOrigin(part, row);
+    const identity = [sequence, table.exactSession(row), table.opcode(row)].join();
+    const implied = readImpliedValues(table, row, log);
+    addTo(this.numbered, msOf(timeUsecs), { timeUsecs, stream, implied, file, identity });
   }
 
   /** The duplicates in each part that has any. */
@@ -114,7 +117,7 @@ export class UnnumberedRepeats {
     const repeats = new Map<ComparedPart, Set<number>>();
     let work = 0;
     for (const [ms, rows] of this.rows) {
-      const events = [...(this.numbered.get(ms)?.values() ?? [])].flat();
+      const events = this.numbered.get(ms) ?? [];
       if (events.length > 0 || rows[0]?.run !== rows.at(-1)?.run) {
         for (const { part, row } of findRepeatsAmong(rows, events))
           getOrAdd(repeats, part, () => new Set()).add(row);
@@ -130,18 +133,31 @@ interface WholeLog extends Pick<ComparedPart, 'table' | 'log'> {
   readonly isFetched?: boolean;
 }
 
+type Repeats = readonly (ReadonlySet<number> | undefined)[];
+
+/** The latest result, by the first table of its logs. One answer asks for it several times. */
+const results = new WeakMap<
+  EventTable,
+  { readonly inputs: readonly unknown[]; readonly repeats: Repeats }
+>();
+
 /** The duplicates without sequence numbers in each of some logs. */
-export function* findUnnumberedRepeats(
-  logs: readonly WholeLog[],
-): Steps<readonly (ReadonlySet<number> | undefined)[]> {
+export function* findUnnumberedRepeats(logs: readonly WholeLog[]): Steps<Repeats> {
   const parts = logs.map(({ table, log, name, isFetched }, file) => {
     return { table, log, file, stream: logIdentityOf(name, isFetched).isStream ? name : undefined };
   });
+  if (parts[0] === undefined) return [];
+  const inputs = parts.flatMap(({ table, log, stream }) => [table, table.length, log, stream]);
+  const known = results.get(parts[0].table);
+  if (known?.inputs.length === inputs.length && known.inputs.every((one, at) => one === inputs[at]))
+    return known.repeats;
   const finder = new UnnumberedRepeats();
   for (const part of parts) yield* finder.addRows(part);
   for (const part of parts) yield* finder.addNumbered(part);
-  const repeats = yield* finder.find();
-  return parts.map((part) => repeats.get(part));
+  const found = yield* finder.find();
+  const repeats = parts.map((part) => found.get(part));
+  if (finder.files.size > 0) results.set(parts[0].table, { inputs, repeats });
+  return repeats;
 }
 
 /** The logs, each with its `repeats` if it has any. */
@@ -156,26 +172,28 @@ export function hasUnnumbered(piece: TablePiece, rows: number): boolean {
   return tallyOf(piece, rows).kinds.some(({ shape }) => isUnnumbered(shape.facts));
 }
 
-type StatedRow = Row & Statement;
+interface StatedRow extends Row, Origin {
+  readonly printed: Values;
+  /** Its values as one text. */
+  readonly said: string;
+}
 
 /** Finds the duplicates among the rows of one millisecond. The rows that say most go first, so they are the ones kept. */
 function findRepeatsAmong(all: readonly Row[], events: readonly NumberedEvent[]): ReadonlySet<Row> {
-  const rows = all
-    .map((one): StatedRow => ({ ...one, ...readStatement(one.part, one.row) }))
-    .sort((one, other) => countFacts(other) - countFacts(one));
+  const rows = all.map(readRow).sort((one, other) => countFacts(other) - countFacts(one));
   /** For each set of fields that some row has: one such row. */
-  const forms = new Map(rows.map(({ printed }) => [String(printed.map(isGiven)), printed]));
+  const forms = new Map(rows.map(({ printed }) => [toFieldBits(printed), printed]));
   /** The rows that are still undecided: by their values, then by their run. The first of each is last. */
   const open = new Map<string, Map<number, StatedRow[]>>();
   for (const row of rows.toReversed()) {
-    const byRun = getOrAdd(open, JSON.stringify(row.printed), () => new Map());
+    const byRun = getOrAdd(open, row.said, () => new Map());
     addTo(byRun, row.run, row);
   }
   const repeats = new Set<StatedRow>();
-  const takeRepeats = (event: Statement, isOwn: (row: Row) => boolean): void => {
+  const takeRepeats = (event: Original, isOwn: (row: Row) => boolean): void => {
     const served = new Set<number>();
-    for (const said of [...forms.values()].flatMap((form) => restate(event, form))) {
-      const byRun = open.get(JSON.stringify(said));
+    for (const said of restate(event, forms)) {
+      const byRun = open.get(said);
       for (const [run, own] of byRun ?? []) {
         if (served.has(run) || own.slice(0, 1).some(isOwn)) continue;
         const at = own.findLastIndex((row) => maybeSame(event, row));
@@ -185,32 +203,54 @@ function findRepeatsAmong(all: readonly Row[], events: readonly NumberedEvent[])
       }
     }
   };
-  for (const event of events) takeRepeats(event, ({ part }) => part.file === event.file);
+  // Of an event that several logs have, only the first copy counts, as in every answer.
+  const firsts = new Map<string, Origin[]>();
+  for (const event of events) {
+    if (firsts.get(event.identity)?.some(({ stream }) => agree(stream, event.stream))) continue;
+    addTo(firsts, event.identity, event);
+    takeRepeats(event, ({ part }) => part.file === event.file);
+  }
   for (const row of rows) {
     if (repeats.has(row)) continue;
     // It is the first undecided row, and so the last of its list.
-    open.get(JSON.stringify(row.printed))?.get(row.run)?.pop();
-    takeRepeats(row, ({ run }) => run === row.run);
+    open.get(row.said)?.get(row.run)?.pop();
+    const { part, timeUsecs, stream } = row;
+    const implied = readImpliedValues(part.table, row.row, part.log);
+    takeRepeats({ timeUsecs, stream, implied }, ({ run }) => run === row.run);
   }
   return repeats;
 }
 
-/** What a row of a form would say of an event. It is nothing if the event lacks a value that the form has. */
-function restate({ implied }: Statement, form: Values): readonly Values[] {
-  return implied
-    .filter((values) => form.every((value, at) => !isGiven(value) || isGiven(values[at])))
-    .map((values) => values.map((value, at) => (isGiven(form[at]) ? value : undefined)));
+/** What a row of each form would say of an event. There is none if the event lacks a value that the form has. */
+function restate({ implied }: Original, forms: ReadonlyMap<number, Values>): readonly string[] {
+  const said: string[] = [];
+  for (const [bits, form] of forms)
+    for (const values of implied)
+      if ((toFieldBits(values) & bits) === bits) said.push(spell(values, form));
+  return said;
 }
 
-function readStatement({ table, log, stream }: ComparedPart, row: number): Statement {
-  return {
-    timeUsecs: table.timeUsecs(row),
-    stream: table.stream(row) ?? stream,
-    ...readEventValues(table, row, log),
-  };
+/** Those values that a form has, as one text. */
+function spell(values: Values, form: Values): string {
+  return JSON.stringify(form.map((own, at) => (isGiven(own) ? String(values[at]) : 0)));
 }
 
-function countFacts({ timeUsecs, stream, printed }: Statement): number {
+/** One bit for each value that is given. */
+function toFieldBits(values: Values): number {
+  return values.reduce<number>((bits, value) => (bits << 1) | Number(isGiven(value)), 0);
+}
+
+function readOrigin({ table, stream }: ComparedPart, row: number): Origin {
+  return { timeUsecs: table.timeUsecs(row), stream: table.stream(row) ?? stream };
+}
+
+function readRow({ part, row, run }: Row): StatedRow {
+  const { timeUsecs, stream } = readOrigin(part, row);
+  const printed = readEventValues(part.table, row, part.log);
+  return { part, row, run, timeUsecs, stream, printed, said: spell(printed, printed) };
+}
+
+function countFacts({ timeUsecs, stream, printed }: StatedRow): number {
   // A value outweighs the stream and the microseconds together.
   return (
     3 * printed.filter(isGiven).length + [stream, microsecondsOf(timeUsecs)].filter(isGiven).length
@@ -218,7 +258,7 @@ function countFacts({ timeUsecs, stream, printed }: Statement): number {
 }
 
 /** Whether two events of one millisecond differ neither in their microseconds nor in their streams. */
-function maybeSame(one: Statement, other: Statement): boolean {
+function maybeSame(one: Origin, other: Origin): boolean {
   return (
     agree(one.stream, other.stream) &&
     agree(microsecondsOf(one.timeUsecs), microsecondsOf(other.timeUsecs))

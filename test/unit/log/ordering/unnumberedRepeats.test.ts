@@ -84,6 +84,18 @@ describe('duplicates without sequence numbers', () => {
     assert.deepEqual(findRepeats([row()], [row('User Name : bob')]), [[0], []]);
   });
 
+  it('are looked for once for the same logs, and anew if another is added', () => {
+    const [full, result, other] = [numbered(1), row(), row()].map((text) => {
+      const log = AuditLog.of(text);
+      return { name: hsm, log, table: log.table };
+    });
+    const first = atOnce(findUnnumberedRepeats([full!, result!]));
+    assert.equal(atOnce(findUnnumberedRepeats([{ ...full! }, result!])), first);
+    assert.equal(atOnce(findUnnumberedRepeats([full!, result!, other!]))[2]?.size, 1);
+    const elsewhere = { ...result!, name: 'hsm-bbbbbbbbbbb' };
+    assert.equal(atOnce(findUnnumberedRepeats([full!, elsewhere]))[1], undefined);
+  });
+
   it('are found among 20,000 rows of one millisecond @slow', () => {
     const rows = Array.from({ length: 10_000 }, (_, key) => row(`Key Handle : ${key % 5000}`));
     assert.deepEqual(
