@@ -1,4 +1,6 @@
+import { BootAnchors } from './bootAnchors';
 import { EventReader } from './eventReader';
+import { Has } from '../../../log/scan/shape';
 import type { RecordLog } from '../recordLog';
 
 /** A boot whose sequence numbers restart at `sinceUsecs`. Its later events count as a separate boot. */
@@ -13,6 +15,7 @@ export class BootReader<Boot extends Renumbered<Boot> | undefined> {
   private last: Boot | undefined;
   private lastKey: string | undefined;
   private lastStream: string | undefined;
+  private anchors: BootAnchors | undefined;
 
   /** @param find called once per boot, with the first row requested */
   constructor(
@@ -27,10 +30,14 @@ export class BootReader<Boot extends Renumbered<Boot> | undefined> {
   }
 
   get boot(): Boot | undefined {
-    const { bootKey, row } = this.fields;
+    let { bootKey, row } = this.fields;
+    if ((this.fields.facts.has & Has.sequence) === 0) {
+      row = (this.anchors ??= new BootAnchors(this.log)).anchorOf(row);
+      bootKey = this.log.table.bootKey(row);
+    }
     const stream = this.log.streamOf?.(row);
     if (bootKey !== this.lastKey || stream !== this.lastStream) {
-      this.last = this.lookUp(stream, bootKey);
+      this.last = this.lookUp(stream, bootKey, row);
     }
     // Assigned even if equal: identical string objects compare faster.
     this.lastKey = bootKey;
@@ -41,11 +48,11 @@ export class BootReader<Boot extends Renumbered<Boot> | undefined> {
     return boot;
   }
 
-  private lookUp(stream: string | undefined, key: string): Boot | undefined {
+  private lookUp(stream: string | undefined, key: string, row: number): Boot | undefined {
     let boots = this.known.get(stream);
     if (boots === undefined) this.known.set(stream, (boots = new Map<string, Boot>()));
     if (boots.has(key)) return boots.get(key);
-    const boot = this.find(this.fields.row);
+    const boot = this.find(row);
     boots.set(key, boot);
     return boot;
   }

@@ -83,6 +83,15 @@ describe('a log of which only a part has sequence numbers', () => {
         'events-missing,not-audited',
       ],
       'its last event': [(all) => [all.with(-1, strip(all.at(-1)!))], ''],
+      'one event in the middle': [(all) => [all.with(6, strip(all[6]!))], ''],
+      'some days in the middle': [
+        (all) => [all.toSpliced(5, 4, ...all.slice(5, 9).map(strip))],
+        '',
+      ],
+      'some days in the middle, newest first': [
+        (all) => [all.toSpliced(5, 4, ...all.slice(5, 9).map(strip)).reverse()],
+        '',
+      ],
       'a copy of some days': [(all) => [all, all.slice(4, 9).map(strip)], ''],
     };
     for (const [part, [a, rules]] of Object.entries(cases)) {
@@ -106,6 +115,14 @@ describe('a log of which only a part has sequence numbers', () => {
       ];
     assert.equal(newRules(audit({ a: inOtherFile(0) })), '');
     assert.equal(newRules(audit({ a: inOtherFile(1) })), 'events-missing');
+  });
+
+  it('misses only what is not there between two numbers, also without reboot counters', () => {
+    const a: Split = (all) => [all.toSpliced(5, 4, ...all.slice(6, 9).map(bare))];
+    assert.match(findingsOf('events-missing', audit({ a }))[0]!.sentence, /^1 event is missing/);
+    // Events of other days, pasted into the gap, do not fill it.
+    const pasted: Split = (all) => [all.slice(0, -2).toSpliced(5, 2, ...all.slice(-2).map(bare))];
+    assert.match(findingsOf('events-missing', audit({ a: pasted }))[0]!.sentence, /^2 events/);
   });
 
   it('is blind only on that HSM, and from its last number on', () => {
