@@ -19,6 +19,15 @@ export function textLength(document: vscode.TextDocument): number {
   return document.offsetAt(document.lineAt(document.lineCount - 1).range.end);
 }
 
+/** The beginning of a document. Unlike a range between offsets, this does not make VS Code measure every line. */
+export function readHead(document: vscode.TextDocument, length: number): string {
+  const lineEnd = usesCrlf(document) ? '\r\n' : '\n';
+  let head = document.lineAt(0).text;
+  for (let line = 1; line < document.lineCount && head.length < length; line++)
+    head += lineEnd + document.lineAt(line).text;
+  return head.slice(0, length);
+}
+
 /**
  * The text of one version of a large document, loaded in chunks on demand. VS Code stores lines,
  * and joining 50 MB of them blocks for 0.3 s. Loaded chunks survive edits; reading any other chunk

@@ -11,7 +11,7 @@ import { findLabelInLine } from '../../../log/containers/lines/repeatedPrefix';
 import { escapedEvent } from '../../../log/containers/records/escapedEvents';
 import { knownLabel } from '../../../log/syntax/fieldLine';
 import type { AuditLog } from '../../../log/table/auditLog';
-import { rangeBetween } from '../../platform/openTexts';
+import { readHead } from './documentText';
 
 const escapedTime = new RegExp(`^${escapedEvent}`);
 
@@ -60,7 +60,7 @@ export function hasAffixedEvents(document: vscode.TextDocument): boolean {
 function formOf(document: vscode.TextDocument): DocumentForm {
   let known = detected.get(document);
   if (known?.version !== document.version) {
-    const head = document.getText(rangeBetween(document, 0, headLength));
+    const head = readHead(document, headLength);
     const form = detectChangedForm(blankHead(head));
     known = { version: document.version, isAffixed: isAffixedText(head), form };
     detected.set(document, known);
