@@ -7,15 +7,17 @@ const clearWord = String.raw`(?:passw(?:or)?d|pass[_-]?phrase|pswd|pwd|secret|cr
 const shortWord = String.raw`(?:pass|pin|[_-]pw|_cred)(?:in|out|code|value|number|\d{1,3})?(?:[_.-][\w.-]{1,40})?`;
 /** The attributes of PKCS #11 that hold a key's secret bytes. */
 export const keyAttribute = 'CKA_(?:VALUE|PRIVATE_EXPONENT|PRIME_[12]|EXPONENT_[12]|COEFFICIENT)';
+/** What may follow the word in a name: `cookieHeader`, `tokenValue`, `API_KEY_2`. */
+const ending = String.raw`(?:[_-]?(?:value|header|\d))?`;
 /** `access_token`, `X-Auth-Token`, but not `validToken`. */
 const signInToken = '(?<=(?:access|refresh|auth|api|bearer|vault|[cx]srf|(?<!val)id)[ _-]?)tokens?';
-/** A page, a request that may be repeated, or the HSM. AWS's session tokens have a pattern of their own. */
+/** A page, a request that may be repeated, or the HSM. Vault's `client_token` signs in. AWS's session tokens have their own pattern. */
 const harmlessToken =
-  'next|page|forward|backward|continuation|client|idempotency|hsm|pkcs11|slot|session|security';
+  'next|page|forward|backward|continuation|client(?!_)|idempotency|hsm|pkcs11|slot|session|security';
 /** In PKCS #11 a token is the HSM, so any other counts only before a random value. */
-const otherToken = String.raw`(?<!(?:${harmlessToken})[:_-]?)token(?=(?:[\s"'\\:=,>([]|\bvalue\b){1,32}${randomValue})`;
+const otherToken = String.raw`(?<!(?:${harmlessToken})[:_-]?)token${ending}(?=(?:[\s"'\\:=,>([]|\b(?:value|Bearer)\b){1,32}${randomValue})`;
 /** A word that says secret only at the end of a name, unlike in `apiKeyId` or `CKA_VALUE_LEN`, and not before an error. */
-const finalWord = String.raw`(?:api[ _-]?keys?|cookies?|${keyAttribute}|(?=token)(?:${signInToken}|${otherToken}))(?![\w-]|${afterHarmlessName})`;
+const finalWord = String.raw`(?:(?:api[ _-]?keys?|cookies?|(?=token)${signInToken})${ending}|${keyAttribute}|(?=token)${otherToken})(?![\w-]|${afterHarmlessName})`;
 /** Each of those words has one of these. */
 export const tokenClues = [
   ...['token', 'cookie', 'apikey', 'api key', 'api_key', 'api-key'],

@@ -59,7 +59,7 @@ const next = String.raw`\\?["'],\s*\\?["']`;
 /** An environment variable that holds a secret. The `_` rules out prose. */
 const variable = String.raw`\w{0,64}_(?:pass(?:w(?:or)?d|phrase)?|pwd?|pin|secret|credentials)\\?["']?`;
 /** The member that holds the value of a named entry, in YAML, JSON or XML. */
-export const valueMember = String.raw`\b(?:Parameter|Default)?value(?:${quote})?\s*[:=]\s*`;
+export const valueMember = String.raw`\b(?:Parameter|Default|p)?value(?:${quote})?\s*[:=]\s*`;
 
 /** What begins a block of lines in YAML: `|`, `>-`, `|2 # comment`. */
 export const blockMark = String.raw`[|>][+\d-]{0,2}(?: +#.{0,120})?`;
@@ -121,13 +121,20 @@ const hasSymbol = String.raw`(?=[^\s"\\]{0,64}?(?:[^a-z\s.,:;?"'()[\]{}\\]|[a-z]
 /** A word, up to the quote that closes its string or to a code that is attached to it. */
 const wordInProse = String.raw`(?:(?!"(?:[\s,}\]]|$)|[:,=([]CKR_)\S)+`;
 
+/** What stands between the name of a token and its value. */
+const beforeToken = [
+  // apiKey: …, env["API_KEY"] = …, CKA_VALUE = (16) …
+  String.raw`(?:${quote}\]?)?\s{0,16}(?:=>|:=|=|:(?!:))\s{0,16}(?:\(\d+\) )?`,
+  // Python's pairs: (b'cookie', b'…')
+  String.raw`'?, (?=b["'])`,
+  // Only before a random value: API key is …, token '…', CKA_VALUE (16 bytes): …
+  String.raw`(?: ?\([\w ]{1,16}\):?| is)? (?=["'[]?${randomValue})`,
+].join('|');
+
 /** Applied in this order. The first group of each is kept, and the rest of its match is masked. */
 export const secretPatterns = {
   // X-Api-Key: …, ?access_token=…&, Cookie: …; …, CKA_VALUE = (16) "…". It is first, so that no other takes more than the value.
-  token: new RegExp(
-    String.raw`(${tokenName}(?:(?:${quote}\]?)?\s{0,16}(?:=>|:=|=|:(?!:))\s{0,16}(?:\(\d+\) )?|, (?=b["'])| (?=${randomValue})))(?:${tokenValue})`,
-    'gi',
-  ),
+  token: new RegExp(String.raw`(${tokenName}(?:${beforeToken}))(?:${tokenValue})`, 'gi'),
   // "HSM_PASSWORD=… …", 'pass:… …', -u "user:… …": the quote opens before the name
   quotedAssignment: new RegExp(
     String.raw`((?<![^\s[(,=:\\])(["'])(?:[^\s"']{0,200}?${name}[=:]|(?<=\s(?:-u|--user)[ =].)[\w.-]{1,64}:))(?![\s"']|CKR_)(?:\\.|(?!\2)[^\\])+(?=\2|$)`,

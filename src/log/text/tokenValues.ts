@@ -7,13 +7,15 @@ import { failureName } from './failureWords';
 const quote = String.raw`\\{0,3}["']`;
 const cause = String.raw`(?:${failureName})(?!\w)`;
 /** A key as a dump prints it: `8f 3a 91 c4`, `0x8f, 0x3a, …`, `8f:3a:…` */
-const bytes = String.raw`(?:0x)?[\da-f]{2,8}(?:[ ,:]{1,2}(?:0x)?[\da-f]{2,8}\b){3,}`;
+const bytes = String.raw`(?:0x)?[\da-f]{1,8}(?:[ ,:]{1,2}(?:0x)?[\da-f]{1,8}\b){3,}`;
 
-/** 16 characters or more: hexadecimal, a UUID, 24 without a separator, or letters and digits in turn. It is no handle. */
-export const randomValue = String.raw`(?!0x)(?=[\w.+/=%-]{16})(?:[\da-f]{16}|[\da-f]{8}-[\da-f]{4}-|[\w.-]{0,16}[a-z\d]{24}|\d{0,64}(?:[a-z_.+/%-]{1,64}\d{1,64}){3})`;
+/** A handle, the file of a quorum token, or a label with the id of a cluster or an HSM. */
+const notRandom = String.raw`0x|\/[a-z]{3,4}\/|(?:cloudhsm|cluster|hsm)-`;
+/** 16 characters or more: hexadecimal, a UUID, 24 without a separator, or letters and digits in turn. */
+export const randomValue = String.raw`(?!${notRandom})(?=[\w.+/=%-]{16})(?:[\da-f]{16}|[\da-f]{8}-[\da-f]{4}-|[\w.-]{0,16}[a-z\d]{24}|\d{0,64}(?:[a-z_.+/%-]{1,64}\d{1,64}){3})`;
 
 /** The lack of a usable value, or a mask. */
-const noValue = String.raw`(?:null(?:_ptr)?|nil|none|undefined|true|false|missing|empty|expired|invalid|redacted)\b(?![=-])|\*{3}`;
+const noValue = String.raw`(?:null(?:_ptr)?|nil|none|undefined|true|false|missing|empty|expired|invalid|redacted)\b(?![=-])|\*{3}|(?:""|''|\[\]|\{\})(?![^\s,;)}\]])`;
 /** What a reason begins with. */
 const reasonStart = [
   // A word: `expired`, `can't`, `KEY_NOT_FOUND`, `SignatureDoesNotMatch`
@@ -21,25 +23,27 @@ const reasonStart = [
   String.raw`[a-z_.]{0,32}(?:not|invalid|denied|expired|fail|unavailable)[a-z_]{0,32}`,
   // A word of another language
   String.raw`[a-z]{0,16}[^\0-~]\S{0,64}`,
-  // An exception, an error of OpenSSL, or an HSM
-  String.raw`[\w.]{1,128}(?:Exception|Error)|error:\S{1,128}|hsm-[a-z\d]{11}`,
+  // An exception, an error of OpenSSL or Rust, or an HSM
+  String.raw`[\w.]{1,128}(?:Exception|Error)|(?:error:|(?:Err|Error|Pkcs11)\()\S{1,128}|hsm-[a-z\d]{11}`,
   // A package, as Go wraps errors: `pkcs11:`, `crypto/rsa:`
   String.raw`[a-z][a-z./_-]{0,40}\d{0,3}(?=: )`,
   // An algorithm or a protocol: `RS256`, `AES-256`, `SHA256withRSA`, `HTTP/1.1`
-  String.raw`(?:AES|RSA|SHA|HMAC|[EHPR]S|P|PKCS|HTTP|TLS|UTF|base|hsm)[#/-]?\d[\w./-]{0,16}`,
+  String.raw`(?:AES|RSA|SHA|HMAC|[EHPR]S|P|PKCS|HTTP|TLS|UTF|base|hsm)[#/-]?\d{1,4}(?:(?:[./_-]|with|GCM)[\w./-]{0,16})?`,
   // A status, a length, an address, a file or a URL
   String.raw`\d{1,5}(?:\.\d{1,3}){0,3}(?::\d{1,5})?|(?:\/[a-z_.-]{1,32}){2,16}|https?:\/\/\S{1,256}`,
 ].join('|');
-const reason = String.raw`(?!${bytes})(?:${reasonStart})[,.;:!)\]]{0,3}(?![^\s"'\\])`;
+const reason = String.raw`(?!${bytes}|(?:Bearer|is|[\w ]{1,16}\):?) ${randomValue})(?:${reasonStart})[,.;:!)\]]{0,3}(?![^\s"'\\])`;
 
 /** What follows a name that has no secret after it. The `value` of a named entry is not such a text. */
 export const afterHarmlessName = String.raw`(?![\s"'\\,]{1,64}[a-z]{0,9}value\b)(?:${[
   // CKA_VALUE=NULL_PTR, "apiKey": "CKR_KEY_HANDLE_INVALID", ["CKA_VALUE", "CKA_LABEL"]
   String.raw`(?:${quote})?[\s:=,>]{1,16}[[(<]?(?:${quote})?(?:${cause}|${noValue})`,
+  // The next field: CKA_VALUE: rv=0x11, apiKey= slot=1
+  String.raw`(?:= |=;|(?<!cookies?): )(?:rv|rc|err|error|cause|reason)=|(?<!cookies?)= \w{1,15}=\S`,
   // VAULT_TOKEN: not set, CKA_VALUE: <sensitive>
   String.raw`:? {1,16}(?:[[(]?${reason}|<[a-z ]{1,24}>)`,
   // sign id_token: {"error_code":1, …}
-  String.raw`: [[{][^\]}]{0,256}(?:CKR_|error_code)`,
+  String.raw`: [[{][^\]}]{0,256}(?:CKR_|error_code|cloudhsm_)`,
   // "apiKey": "is required"
   String.raw`(?:${quote})?[:=] ?${quote}${reason} [a-z]`,
   // The end of a sentence, before the next line or member
@@ -52,17 +56,17 @@ export const afterHarmlessName = String.raw`(?![\s"'\\,]{1,64}[a-z]{0,9}value\b)
 
 /** A value ends before a cause that is attached to it: `…:CKR_DEVICE_ERROR`, `…,rv=0x30`. */
 const beforeCause = String.raw`(?![,:|)\]}(]{1,3}(?:\w{1,16}=)?${cause}|[,:)\]}]{1,3}(?!\S))`;
-/** Any cookie may be the one that signs in: `a=1; b=2`. Several headers may be joined with commas. */
-const cookies = String.raw`(?:[^\s;"]{1,4096}(?:"[^\s;]{0,256})?(?:; ?|(?<=,) )(?=[^\s;="]{1,128}=(?!${cause})|HttpOnly|Secure))*(?:${beforeCause}[^\s;"'\\])+(?:(?<==)"[^\s"]+")?`;
+/** Any cookie may be the one that signs in: `a=1; b=2`. One may have a date, and several headers may be joined with commas. */
+const cookies = String.raw`(?:[^\s;"]{1,4096}(?:"[^\s;]{0,256}| \d\d[\w :-]{16,20}GMT,?)?(?:; {0,2}|(?<=,) )(?=[^\s;="]{1,128}=(?!${cause})|HttpOnly|Secure))*(?:${beforeCause}[^\s;"'\\])+(?:(?<==)"[^\s"]+")?`;
 
 /** The value, and nothing after it. Unlike a password, it has no spaces or separators of its own. */
 export const tokenValue = [
   // In quotes, which may be escaped or doubled
   String.raw`\\+"(?:(?!\\").)+(?:\\")?|""[^\s"][^"]*""|b?"(?![\s,}])(?:[^"\\]|\\.)+"?|b?'(?:[^'\\]|\\.)+'?`,
-  // A list, a map or a buffer
-  String.raw`\[(?!\s*$)[^\]]+\]?|\{(?!\s*$)[^}]+\}?|<(?:[^>]|>(?=, <|\]))+>?`,
+  // A list, a tuple, a map or a buffer
+  String.raw`\[(?!\s*$)[^\]]+\]?|\(\d+,[^)]+\)?|\{(?!\s*$)[^}]+\}?|<(?:[^>]|>(?=, <|\]))+>?`,
   bytes,
-  String.raw`(?<=cookies?\W{1,8})${cookies}`,
+  String.raw`(?<=cookie\w{0,7}\W{1,8})${cookies}`,
   // A word, or a call such as `bytes(…)`
-  String.raw`(?![[{])(?:${beforeCause}[^\s"'\\,;&()\]}<>])+(?:${beforeCause}\([^)]*\)?)?`,
+  String.raw`(?:Bearer )?(?![[{])(?:${beforeCause}[^\s"'\\,;&()\]}<>])+(?:${beforeCause}\([^)]*\)?)?`,
 ].join('|');

@@ -17,7 +17,10 @@ export interface QuotedLine extends UnmaskedLine {
 }
 
 /** A sentence such as “Invalid password” is no name. */
-const secretName = new RegExp(`(?<!(?:invalid|incorrect|wrong|bad) )(?:${name}|token)$`, 'i');
+const secretName = new RegExp(
+  `(?<!(?:invalid|incorrect|wrong|bad) )(?:${name}|token(?:_?value)?)$`,
+  'i',
+);
 /** Whether a token's name counts depends on its value. This matches where the name ends, with the value after it. */
 const nameBeforeValue = new RegExp(`(?<=${name})`, 'iy');
 /** Enough of a value to tell a token from an error. */

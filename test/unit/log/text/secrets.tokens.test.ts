@@ -40,6 +40,20 @@ const masked = [
   String.raw`(CKA_VALUE, «b'\x8f:\x91\xc4'»)`,
   String.raw`CKA_VALUE=«bytearray(b'\x8f:\x91\xc4')»`,
   `CKA_PRIVATE_EXPONENT=«${key}»`,
+  `CKA_VALUE: «(143, 58, 145, 196)»`,
+  `CKA_VALUE: «5, 143, 58, 196»`,
+  `CKA_VALUE (16 bytes): «${key}»`,
+  `{type=CKA_VALUE, pValue=«${key}»`,
+  `client_token=«hvs.${token}»`,
+  `X-Auth-Token: «Bearer ${token}»`,
+  `token: «Bearer ${token}»`,
+  `apiKey: «P4${token}»`,
+  `API_KEY_2=«${token}»`,
+  `access token «'${token}'» has expired`,
+  `the API key is «${token}»`,
+  `cookieHeader=«a=1; x=${token}»`,
+  `[(b'cookie', «b'x=${token}'»)]`,
+  `Set-Cookie: «a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT; Path=/, x=${token}»`,
 ];
 
 const causesAfterValues = [
@@ -54,6 +68,10 @@ const causesAfterValues = [
 ];
 
 const unchanged = [
+  ...['CKA_VALUE: rv=0x11', 'apiKey= rv=CKR_DEVICE_ERROR', 'id_token: err="the HSM is down"'],
+  ...['apiKey= slot=1', 'apiKey="" slot=1', 'cookies=[] rv=[CKR_DEVICE_ERROR]'],
+  ...['id_token: Pkcs11(TokenNotPresent, Sign)', 'id_token: [cloudhsm_provider::hsm1] no answer'],
+  ...['token cluster-2ab3cd4ef5g not found', 'token /home/ec2-user/q1/admin2.token has expired'],
   ...['sign id_token: PyKCS11.PyKCS11Error: x', 'id_token: error:0A000126:SSL routines::eof'],
   ...['sign id_token: {"error_code":1,"data":"Key not found"}', 'apiKey: Schlüssel fehlt'],
   ...[
@@ -103,6 +121,8 @@ describe('a token, an API key, a cookie or the value of a key', () => {
     for (const members of [
       { apiKey: token },
       { token },
+      { tokenValue: token },
+      { auth: { client_token: token } },
       { req: { headers: { cookie: `theme=dark; x=${token}` }, cookies: { x: token } } },
       { res: { headers: { 'set-cookie': ['a=1', `x=${token}; Path=/`] } } },
       { headers: [['X-Api-Key', token]] },
