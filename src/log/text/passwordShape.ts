@@ -39,6 +39,9 @@ const accountWord =
 /** The words and numbers of a name: `pay`, `App`, `EU`, `2`. */
 const piece = /k8s|ec2|s3|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+/g;
 
+/** A piece that can be spoken. */
+const word = /^(?=.*[aeiouyAEIOU])[A-Za-z][a-z]{2,}$/;
+
 /** Whether a text is more likely a password, or a PIN with one, than a user's name or an attacker's probe. */
 export function looksLikePassword(text: string): boolean {
   const own = text.replace(wrapping, '');
@@ -52,7 +55,11 @@ export function looksLikePassword(text: string): boolean {
 /** A name consists of words, and a generated password of many short pieces. A name such as `app_1_db_2` has only one case. */
 function looksGenerated(text: string): boolean {
   if (/[_.-]/.test(text) && !/[a-z]\d*[A-Z]/.test(text)) return false;
-  const pieces = text.match(piece)?.length ?? 0;
+  const pieces = text.match(piece) ?? [];
   const numbers = text.match(/\d+/g)?.length ?? 0;
-  return pieces >= 5 && (text.length < 3 * pieces || numbers >= 3);
+  if (pieces.length >= 5 && (text.length < 3 * pieces.length || numbers >= 3)) return true;
+  // A short one has few pieces, but they are no words.
+  const isMixed = /^(?=.*[a-z]).+[A-Z]/.test(text) && !/[^a-z\d]/i.test(text);
+  const inWords = pieces.filter((one) => word.test(one)).join('').length;
+  return isMixed && pieces.length >= 3 && 2 * inWords < text.length && !accountWord.test(text);
 }

@@ -12,6 +12,7 @@ const passwords = {
   ],
   'a whole PIN': ['payments_app:xk7qmz2pw', 'app:correcthorse'],
   'a generated password': ['Xy7kQ9mZ2pLw4R', 'xk7qmz2pw', 'xKqWmZpLrTbN', 'Xy7k-Q9mZ-2pLw'],
+  'a short generated password': ['kR7mzqTw', 'GH4xnbQZ', 'pqWZTrnb', '83KdfLL2'],
   'a word with digits': ['Summer2026', 'Password123', 'Passw0rd', 'Tr0ub4dor'],
   'a passphrase': ['correct horse battery staple'],
   'a password with what a file left around it': ['"Hunt3r!Zx88"', 'Hunt3r!Zx88\r', 'Hunt3r!Zx88,'],
@@ -20,6 +21,7 @@ const passwords = {
 const names = {
   'a guess': ['admin', 'Administrator', 'hsmadmin2', 'Admin2026', 'CryptoUser1', 'password'],
   'a name of several words': ['svc-backup', 'k8s-node1', 'web01db02', 'app_1_db_2', 'payAppEU2'],
+  'a name with capitals': ['JohnSmithJr', 'svcHsmPrd1', 'myKeyUser', 'ProdDB01', 'iOSBuild2'],
   'a tenant’s name': ['tenant_3f9a1c7e', 'Tenant0042'],
   'a person’s name': ['john.doe', 'John Smith', "O'Brien", 'müller_josé'],
   'an account of another system': ['bob@example.com', 'root@localhost', String.raw`CORP\bob`],
