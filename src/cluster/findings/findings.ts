@@ -107,7 +107,7 @@ export function* buildVerdict(
 
   const grouped = yield* groupFindings(findings, reviews, context);
   const described = yield* flatMapInSteps(cutToPeriod(grouped.findings, from), (one) => [
-    new DescribedFinding(one),
+    new DescribedFinding(one, facts.record.hiddenNames),
   ]);
   const members = groupBy(from > -Infinity ? grouped.findings : [], ({ incident }) => incident);
   const order = rankFindings(described, grouped.incidents, context, (part) => {
@@ -115,7 +115,7 @@ export function* buildVerdict(
     const kept = new Set(part.findings.map(({ plain }) => plain));
     return all.every((one) => kept.has(one))
       ? undefined
-      : all.map((one) => new DescribedFinding(one));
+      : all.map((one) => new DescribedFinding(one, facts.record.hiddenNames));
   });
   const unchecked = listUntestedChecks(observed, rules.rules);
   // A source check may have a finding or a more exact reason for a rule that the events could not decide.

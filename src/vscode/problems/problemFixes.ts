@@ -102,7 +102,8 @@ function reviewFix(problem: FindingDiagnostic): readonly vscode.CodeAction[] {
 }
 
 function exceptionFix(problem: FindingDiagnostic): readonly vscode.CodeAction[] {
-  if (proposeException(problem.finding).isSpent === true) return [];
+  if (problem.finding.hasHiddenName || proposeException(problem.finding).isSpent === true)
+    return [];
   const title = vscode.l10n.t('Add an exception to “{0}”…', problem.finding.rule.id);
   const link = commandLink(title, 'cloudhsm.addException', { finding: problem.finding });
   return [quickFix(problem, link)];

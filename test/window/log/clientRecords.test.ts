@@ -1,6 +1,7 @@
 import * as assert from 'node:assert/strict';
 import { recordWrappings } from '../../fixtures/recordWrappings';
 import { themeSetting } from '../../host/themeSetting';
+import { until } from '../../host/until';
 import { ExplorerPage } from '../explorerPage';
 import { takePicture } from '../pictures';
 import { shortcuts } from '../shortcuts';
@@ -78,6 +79,10 @@ describe('a log of pino', () => {
     await editorAction(window(), 'Open Log Decoded');
     await readDetails('server started', '"pin":****');
     await readDetails('request completed', '"cookie":****');
+    await explorer.page.locator('.details').getByRole('button', { name: /^Copy/ }).first().click();
+    const read = () => window().page.evaluate<string>('navigator.clipboard.readText()');
+    await until('the record is copied', async () => (await read()).includes('request completed'));
+    assert.doesNotMatch(await read(), /Qm7xT2/);
     for (const theme of ['Light Modern', 'Dark High Contrast'] as const) {
       await changeSettings(window(), { 'workbench.colorTheme': themeSetting(theme) });
       await readDetails('order accepted', '"keyLabel":"invoices"');

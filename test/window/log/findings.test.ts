@@ -3,6 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { generateSampleStreams } from '../../../generators/sample/story';
+import { namesLog, passwordParts } from '../../fixtures/passwordsAsNames';
 import { themeSetting } from '../../host/themeSetting';
 import { until } from '../../host/until';
 import { runCommand } from '../../unit/cli/fakeIo';
@@ -91,5 +92,26 @@ describe('the Findings view in the window', () => {
     const printed = stdout.slice(stdout.indexOf('\n\n') + 2);
     assert.equal(incident, printed.replace('\n', '\nCluster: cluster-sampledemo2\n'));
     assert.match(caveats, /^From [^]*beginning of the log has expired[^]*\n! more\.log\.gz: .*\n$/);
+  });
+});
+
+describe('the Findings view with passwords that were typed as user names', () => {
+  const files = { 'exported/hsm-aaaaaaaaaaa.log': namesLog };
+  const window = useWindow(() => ({ files, size: { width: 1280, height: 800 } }));
+  const explorer = new ExplorerPage(window);
+
+  it('hides them, also in a copy, and offers no exception that would store one', async () => {
+    await rowMenu(window(), 'exported', 'Open in CloudHSM Log Explorer');
+    await explorer.waitForFindings();
+    await explorer.page.getByRole('tab', { name: /^Findings/ }).click();
+    const job = explorer.findings.locator('.incident', { hasText: 'was refused 12 times' });
+    const toggle = job.locator('.disclosure');
+    if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
+    await job.getByRole('button', { name: 'Copy as text' }).click();
+    const read = () => window().page.evaluate<string>('navigator.clipboard.readText()');
+    await until('the incident is copied', async () => (await read()).includes('hidden name'));
+    await takePicture(window(), 'findings-hidden-name');
+    assert.doesNotMatch((await read()) + (await explorer.findings.innerHTML()), passwordParts);
+    assert.equal(await job.getByRole('button', { name: 'This is normal here…' }).count(), 0);
   });
 });

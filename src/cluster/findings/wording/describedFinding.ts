@@ -1,5 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { actionsIn } from '../activity/tables/actionTable';
+import type { HiddenNames } from '../../../log/table/hiddenNames';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
 import { floorToMs } from '../../../log/time/units';
@@ -7,6 +8,7 @@ import { toEventRef, type EventRef } from '../../record/recordLog';
 import type { HsmGap } from '../../record/tables/hsms';
 import { toStep, type IncidentStep, type Wording } from '../activity/wording';
 import {
+  allRowsOf,
   outerRows,
   evidenceOf,
   listInvolved,
@@ -44,7 +46,10 @@ export class DescribedFinding implements IncidentStep {
   private knownWording: Wording | undefined;
   private knownInvolvement: InvolvedParties | undefined;
 
-  constructor(readonly plain: Finding) {
+  constructor(
+    readonly plain: Finding,
+    private readonly hiddenNames?: HiddenNames,
+  ) {
     this.rule = plain.rule;
     this.level = plain.level;
     this.timeUsecs = findingStartUsecs(plain);
@@ -101,6 +106,15 @@ export class DescribedFinding implements IncidentStep {
   /** Whom or what it is about, as the conditions of an exception. */
   get subject(): Where {
     return buildSubjectWhere(this.plain);
+  }
+
+  /** Whether it, or a later occasion of it, is about a password that was typed as a user name. */
+  get hasHiddenName(): boolean {
+    const { hiddenNames, plain } = this;
+    if (hiddenNames === undefined || hiddenNames.isEmpty) return false;
+    return allRowsOf(plain).some(({ involved }) =>
+      involved.users?.some((name) => hiddenNames.hides(name ?? '')),
+    );
   }
 
   get wording(): Wording {

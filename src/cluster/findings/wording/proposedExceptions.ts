@@ -28,9 +28,13 @@ const circumstances = ['opcode', 'keyKind', 'role', 'wrappingKey'];
 /** A dialog cannot scroll, so only this many values of a column are named. */
 const maxListed = 60;
 
-/** Lists what can be excepted. Not log damage, nor a finding without a subject: that would silence its whole rule. */
+/**
+ * Lists what can be excepted. Not log damage, nor a finding without a subject: that would silence its whole rule. Nor one with
+ * a hidden name, because the rules file would then have the password.
+ */
 export function listExceptable({ findings }: Incident): readonly DescribedFinding[] {
   const some = findings
+    .filter(({ hasHiddenName }) => !hasHiddenName)
     .filter(({ rule }) => !isRule(rule, 'events-missing', 'log-changed', 'log-deleted'))
     .filter(({ subject }) => Object.keys(subject).length > 0);
   return some.some(({ level }) => isSerious(level)) ? some : [];
