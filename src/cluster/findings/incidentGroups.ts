@@ -105,9 +105,9 @@ function describeEndState(verdict: Verdict, end: string): string | undefined {
 
 function describeShutOut({ facts, context }: Verdict): readonly string[] {
   const locked = listLockedAtEnd(facts);
-  const refused = listRefusedAtEnd(context).filter(
-    (user) => !locked.some(({ name }) => name === user),
-  );
+  const refused = listRefusedAtEnd(context)
+    .map((user) => facts.record.hiddenNames.show(user))
+    .filter((user) => !locked.some(({ name }) => name === user));
   const form =
     refused.length === 1
       ? 'the last login attempt by {0} had failed'

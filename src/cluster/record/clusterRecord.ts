@@ -35,6 +35,7 @@ import type { ExactNumber } from '../../log/text/exactNumber';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
 import { hsmOfRow } from './replay/bootEvents';
+import { userKey } from '../../log/table/sender';
 import { HiddenNames } from '../../log/table/hiddenNames';
 
 /** The boot is undefined if the log mixes several HSMs. */
@@ -219,12 +220,21 @@ export class ClusterRecord {
     return (this.cachedHiddenNames ??= ClusterRecord.hideNames([this], this.names));
   }
 
-  /** Hides names in several clusters. A user is real if a command with its name has succeeded, or if a listing has it. */
+  /**
+   * Hides names in several clusters. A user is real if a command with its name has succeeded, or if a listing has it. A wrong
+   * password shows it too, but only for a name that an account can have.
+   */
   static hideNames(records: readonly ClusterRecord[], listed?: ClusterNames): HiddenNames {
     const all = records.map(({ tables }) => tables.names);
+    const accounts = new Set(
+      records.flatMap(({ users }) => users.map(({ name }) => userKey(name))),
+    );
     return new HiddenNames(
       () => all.flatMap((names) => names.list()),
-      (name) => all.some((names) => names.isAccepted(name)) || listed?.isListedUser(name) === true,
+      (name) =>
+        all.some((names) => names.isAccepted(name)) ||
+        listed?.isListedUser(name) === true ||
+        (/^\w+$/.test(name) && accounts.has(userKey(name))),
     );
   }
 

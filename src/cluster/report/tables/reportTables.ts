@@ -1,4 +1,6 @@
+import * as l10n from '@vscode/l10n';
 import type { Steps } from '../../../log/collections/slices';
+import { explainHiddenNames } from '../../../log/table/hiddenNames';
 import { inventoryAtEnd, buildInventory } from '../../findings/activity/inventory/inventory';
 import { buildNamedState } from '../../record/names/namedState';
 import type { EventRefs } from '../../record/recordLog';
@@ -45,6 +47,9 @@ export function* buildReportTables(request: ReportRequest): Steps<ReportTables> 
   const changes = listStateChanges(record, before.at, endUsecs);
   yield;
   const input = { ...request, facts, before, after, changes, citations: new Citations() };
+  const hidden = request.verdict.notes
+    .filter((note) => note === explainHiddenNames())
+    .map((ask) => ({ unknown: l10n.t('Whose password a hidden name is'), ask }));
   const tables: ReportTable[] = [
     {
       name: 'controls',
@@ -58,7 +63,7 @@ export function* buildReportTables(request: ReportRequest): Steps<ReportTables> 
     {
       name: 'limits',
       columns: forms('unknown', 'ask'),
-      rows: listLimitations().map((one) => ({ ...one })),
+      rows: [...listLimitations(), ...hidden].map((one) => ({ ...one })),
     },
     buildBackupTable(input),
     buildListingTable(input),

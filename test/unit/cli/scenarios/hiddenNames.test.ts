@@ -21,6 +21,10 @@ function run([command = '', ...args]: readonly string[], files: Record<string, s
   return runCommand([command, file, ...args], { [file]: namesLog, ...files });
 }
 
+function logOf(lines: readonly string[]): string {
+  return [...scriptedTexts(lines).values()].join('');
+}
+
 async function countedNames(log: string, ...args: string[]): Promise<readonly string[]> {
   const { stdout } = await run(['summary', '--format', 'json', ...args], { [file]: log });
   return (JSON.parse(stdout) as { users: { name: string }[] }).users.map(({ name }) => name).sort();
@@ -66,6 +70,38 @@ describe('a password that was typed as a user name', () => {
     assert.doesNotMatch(stdout, passwordParts);
   });
 
+  for (const [what, code] of [
+    ['an unknown user', 206],
+    ['a wrong password', 163],
+  ] as const)
+    it(`is hidden if the log ends with its refusals as ${what}`, async () => {
+      const log = logOf(
+        Array.from({ length: 6 }, (_, at) => `${at * 5} a 1.1 LOGIN ${typedPassword} !${code}`),
+      );
+      for (const format of ['text', 'md', 'json']) {
+        const { stdout } = await run(['audit', '--format', format], { [file]: log });
+        assert.doesNotMatch(stdout, passwordParts);
+      }
+      const spray = logOf(
+        ['Hunt3r!Zx88', 'root', 'guest'].map((name, at) => `${at} a 1.1 LOGIN ${name} !${code}`),
+      );
+      const { stdout } = await run(['audit'], { [file]: spray });
+      assert.match(stdout, /attempts\s+by\s+"<hidden/);
+    });
+
+  it('is not taken for the name of an account that has only wrong passwords', async () => {
+    const log = logOf(
+      Array.from({ length: 6 }, (_, at) => `${at} a 1.1 LOGIN ${generatedUser} !163`),
+    );
+    assert.doesNotMatch((await run(['audit'], { [file]: log })).stdout, /hidden/);
+  });
+
+  it('is explained in JSON and CSV, even if no finding has it', async () => {
+    const log = logOf([`1 a 1.1 LOGIN ${typedPassword} !206`, '9 a 1.1 LOGIN alice']);
+    for (const format of ['json', 'csv'])
+      assert.match((await run(['audit', '--format', format], { [file]: log })).stdout, advice);
+  });
+
   it('is not offered as the correction of a search', async () => {
     const { stderr } = await run(['count', '--by', 'user', '--where', 'user:Hunt3r']);
     assert.match(stderr, /No event/);
@@ -78,7 +114,7 @@ describe('a password that was typed as a user name', () => {
       '2 a 1.1 LOGIN Hunt3r!2 !206',
       '3 a 1.1 LOGIN fake !206',
     ];
-    const log = [...scriptedTexts(lines).values()].join('').replace('fake', '<hidden name 1>');
+    const log = logOf(lines).replace('fake', '<hidden name 1>');
     assert.deepEqual(
       await countedNames(log),
       [1, 2, 3].map((at) => `<hidden name ${at}>`),

@@ -150,6 +150,7 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
     const isRefuted = listed?.isLocked === false && listed.listing.time.at >= (lockout ?? 0);
     const isPartial = listed?.inconsistent.includes('cluster-coverage');
     return Object.assign({}, user, presenceOf(user), {
+      name: facts.record.hiddenNames.show(user.name),
       coverage: isPartial === undefined ? null : isPartial ? 'partial' : 'full',
       isFullyLogged: completeness.showsAllHsmsOfUser(user),
       lockedOut: isRefuted ? null : lockout,

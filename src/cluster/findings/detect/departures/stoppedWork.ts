@@ -13,7 +13,7 @@ import { countDays, distinct, eachInSteps, shortestSpan } from '../../../series'
 import type { Detection, Detector, DetectorRun } from '../detector';
 import { buildAbsenceRow } from '../events/missingEvents';
 import { findRefusalSeries, type Refusal } from '../events/refusals';
-import { refusalGuidance } from '../events/refusalWording';
+import { listShownNames, refusalGuidance } from '../events/refusalWording';
 import {
   deletionUsecs,
   isExplained,
@@ -165,7 +165,7 @@ function adviseOnRefusals(refusals: readonly Refusal[], { facts }: AuditContext)
   if (refusals.length === 0) return undefined;
   const advice = l10n.t(
     'The logins of {0} reached the cluster and were refused. Check the client’s credentials and its log.',
-    joinNames(distinct(refusals.map(({ user }) => user))),
+    joinNames(listShownNames(refusals, facts)),
   );
   return { advice, ...refusalGuidance(refusals, facts), isOutage: true };
 }

@@ -66,7 +66,10 @@ export function formatSeriesAmount(
   return facts.unread.atLeast(amount, from, to);
 }
 
-function listShownNames(rows: readonly Refusal[], { record }: RecordFacts): readonly string[] {
+export function listShownNames(
+  rows: readonly Refusal[],
+  { record }: RecordFacts,
+): readonly string[] {
   return distinct(rows.map(({ user }) => user)).map((user) => record.hiddenNames.show(user));
 }
 
