@@ -1,5 +1,11 @@
 import { getOrAdd } from '../../collections/maps';
-import { maskRecord, maskRecordLine, type QuotedLine } from '../../containers/json/recordSecrets';
+import {
+  maskRecord,
+  maskRecordLine,
+  withoutTokens,
+  type QuotedLine,
+} from '../../containers/json/recordSecrets';
+import { mask } from '../../text/quotedSecrets';
 import { maskSecrets } from '../../text/secrets';
 import { clientOutcome } from '../lineRoles';
 import type { ClientLine } from '../lines/clientLine';
@@ -134,8 +140,14 @@ export class ClientRowTexts {
     const isShort = searched.length < 1 << 16;
     const isLead = isFirst || (isShort && clientOutcome(this.line(row)) === 'failure');
     if (!isLead) return text;
-    const record = this.recordText(row) ?? '';
-    return `${text}\n${isForWord ? withoutUnsetNames(record) : record}`;
+    const join = (record = ''): string =>
+      `${text}\n${isForWord ? withoutUnsetNames(record) : record}`;
+    // A word that is masked in a line is masked in the other members too.
+    if (isNeeded !== undefined && this.records.length === 1 && !text.includes(mask)) {
+      const quick = join(withoutTokens(searched));
+      if (!isNeeded(quick, searched)) return quick;
+    }
+    return join(this.recordText(row));
   }
 
   recordText(row: number): string | undefined {

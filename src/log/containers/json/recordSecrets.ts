@@ -1,5 +1,5 @@
 import { addMasks, findMaskedRanges, mask, maskQuotedStrings } from '../../text/quotedSecrets';
-import { name } from '../../text/secretName';
+import { name, tokenClues } from '../../text/secretName';
 import { clue } from '../../text/secretPatterns';
 import { library, maskSecrets, maskWithPins, nextMaskContext } from '../../text/secrets';
 import { parseJsonTree, type JsonNode } from './jsonTree';
@@ -43,6 +43,18 @@ export function maskRecord(saved: string, lines: readonly QuotedLine[]): string 
   const hidden = new Set(lines.flatMap(findMaskedWords));
   const maskWords = (text: string) => text.replace(word, (one) => (hidden.has(one) ? mask : one));
   return hidden.size === 0 ? masked : maskNested(masked, maskWords);
+}
+
+/** `"cookie":"…"`, `"set-cookie":["…"]` */
+const tokenMember = new RegExp(
+  String.raw`"[\w-]{0,32}(?:${tokenClues.join('|')})[\w-]{0,32}": ?(?:"[^"\\]*"|\[(?:"[^"\\]*",? ?)*\])`,
+  'gi',
+);
+
+/** A record without its tokens, which is far quicker to make than its masked form; empty if the rest may have a secret. */
+export function withoutTokens(json: string): string {
+  const rest = json.replace(tokenMember, '');
+  return clue.test(rest) || library.test(json) || rest.includes('\\') ? '' : rest;
 }
 
 /** The values that are secret by their place: under a secret's name, in its entry, or in a list after an option or a key's first line. */

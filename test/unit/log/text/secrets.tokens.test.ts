@@ -151,6 +151,23 @@ describe('a token, an API key, a cookie or the value of a key', () => {
       );
   });
 
+  it('is not found by a search, which finds the members beside it', () => {
+    const isFound = (members: object, word: string): boolean => {
+      const record = JSON.stringify({ level: 30, method: 'POST', msg: 'done', ...members });
+      const log = atOnce(indexClientLog(`${record}\n`));
+      return log.searchedText(0, true, (text) => !text.includes(word)).includes(word);
+    };
+    for (const members of [
+      { cookie: `x=${token}` },
+      { 'set-cookie': ['a=[1]', `x=${token}`] },
+      { cookie: `a="1"; x=${token}` },
+      { cookies: { x: token } },
+      { cookie: 'a=1', password: token },
+      { cookie: 'a=1', copy: token, msg: `apiKey: ${token}` },
+    ])
+      assert.deepEqual([isFound(members, 'POST'), isFound(members, token)], [true, false]);
+  });
+
   it('is masked among many lines that need no decoding @slow', () => {
     const texts = [
       `X-Api-Key: ${token}`,
