@@ -25,8 +25,8 @@ const reasonStart = [
   String.raw`[a-z]{0,16}[^\0-~]\S{0,64}`,
   // An exception, an error of OpenSSL or Rust, or an HSM
   String.raw`[\w.]{1,128}(?:Exception|Error)|(?:error:|(?:Err|Error|Pkcs11)\()\S{1,128}|hsm-[a-z\d]{11}`,
-  // A package, as Go wraps errors: `pkcs11:`, `crypto/rsa:`
-  String.raw`[a-z][a-z./_-]{0,40}\d{0,3}(?=: )`,
+  // A package, as Go wraps errors, or a module of Rust: `pkcs11:`, `crypto/rsa:`, `cloudhsm_provider::hsm1`
+  String.raw`[a-z][a-z./_-]{0,40}\d{0,3}(?:(?=: )|::[\w:]{1,128})`,
   // An algorithm or a protocol: `RS256`, `AES-256`, `SHA256withRSA`, `HTTP/1.1`
   String.raw`(?:AES|RSA|SHA|HMAC|[EHPR]S|P|PKCS|HTTP|TLS|UTF|base|hsm)[#/-]?\d{1,4}(?:(?:[./_-]|with|GCM)[\w./-]{0,16})?`,
   // A status, a length, an address, a file or a URL

@@ -74,7 +74,7 @@ describe('a log of pino', () => {
     assert.doesNotMatch(JSON.stringify(seen), /Qm7xT2|hunter22/);
   });
 
-  it('has the whole record in the details, without its password or cookie', async () => {
+  it('has the whole record in the details and in a copy, without its password or cookie', async () => {
     await window().openFile('lines.log');
     await editorAction(window(), 'Open Log Decoded');
     await readDetails('server started', '"pin":****');

@@ -23,6 +23,8 @@ const secretName = new RegExp(
 );
 /** Whether a token's name counts depends on its value. This matches where the name ends, with the value after it. */
 const nameBeforeValue = new RegExp(`(?<=${name})`, 'iy');
+/** The `error` within a member of such a name says why a token could not be used. */
+const tokenClue = new RegExp(tokenClues.join('|'), 'i');
 /** Enough of a value to tell a token from an error. */
 const maxValueStart = 128;
 const word = /[^\s"]+/g;
@@ -47,7 +49,7 @@ export function maskRecord(saved: string, lines: readonly QuotedLine[]): string 
 
 /** `"cookie":"…"`, `"set-cookie":["…"]` */
 const tokenMember = new RegExp(
-  String.raw`"[\w-]{0,32}(?:${tokenClues.join('|')})[\w-]{0,32}": ?(?:"[^"\\]*"|\[(?:"[^"\\]*",? ?)*\])`,
+  String.raw`"[\w-]{0,32}(?:${tokenClue.source})[\w-]{0,32}": ?(?:"[^"\\]*"|\[(?:"[^"\\]*",? ?)*\])`,
   'gi',
 );
 
@@ -84,7 +86,8 @@ export function findSecretValues(json: string, tree?: JsonNode): readonly JsonNo
       above = line === '-p' ? undefined : nextMaskContext(line, above);
       const isNamed =
         holdsSecret(name, child) || (/value$/i.test(name) && holdsSecret(textOf(entry), child));
-      return find(child, isSecret || isNamed || isAnnounced);
+      const isCause = /^err(?:or)?$/.test(name) && tokenClue.test(node.name ?? '');
+      return find(child, (isSecret && !isCause) || isNamed || isAnnounced);
     });
   }
 

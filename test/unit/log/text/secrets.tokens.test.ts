@@ -68,6 +68,7 @@ const causesAfterValues = [
 ];
 
 const unchanged = [
+  'sign cookie: cloudhsm_provider::hsm1 failed',
   ...['CKA_VALUE: rv=0x11', 'apiKey= rv=CKR_DEVICE_ERROR', 'id_token: err="the HSM is down"'],
   ...['apiKey= slot=1', 'apiKey="" slot=1', 'cookies=[] rv=[CKR_DEVICE_ERROR]'],
   ...['id_token: Pkcs11(TokenNotPresent, Sign)', 'id_token: [cloudhsm_provider::hsm1] no answer'],
@@ -149,6 +150,13 @@ describe('a token, an API key, a cookie or the value of a key', () => {
         rows(`No signature for apiKey=${token}`, more),
         rows('No signature for apiKey=****', more),
       );
+  });
+
+  it('does not hide the error that is reported within its member', () => {
+    const apiKey = { value: token, error: 'the HSM did not answer' };
+    const [row] = decodeClientLines(JSON.stringify({ level: 'error', msg: 'cannot sign', apiKey }));
+    assert.equal(row?.message, 'cannot sign - error: the HSM did not answer');
+    assert.doesNotMatch(maskRecord(JSON.stringify({ apiKey }), []), /Qm7x/);
   });
 
   it('is not found by a search, which finds the members beside it', () => {
