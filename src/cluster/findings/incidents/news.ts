@@ -140,10 +140,14 @@ class Growth {
   }
 
   describeUsers(): string | false {
+    const show = (name = ''): string => this.context.facts.record.hiddenNames.show(name);
     if (this.newlyLocked.length > 0)
-      return l10n.t('another lockout of {0}', formatUsers(distinct(this.newlyLocked), false));
+      return l10n.t(
+        'another lockout of {0}',
+        formatUsers(distinct(this.newlyLocked).map(show), false),
+      );
     if (this.isSlowSpray) return false;
-    const names = this.newValues('users');
+    const names = this.newValues('users').map(show);
     if (names.length === 0) {
       const late = this.describeLate('users', 'further users ({0})');
       return late !== false && !this.hadNoSenders && late;

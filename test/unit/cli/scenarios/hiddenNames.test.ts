@@ -102,6 +102,17 @@ describe('a password that was typed as a user name', () => {
       assert.match((await run(['audit', '--format', format], { [file]: log })).stdout, advice);
   });
 
+  it('is hidden where it is named as what is new since a baseline', async () => {
+    const lines = ['root', 'guest', 'oracle', 'test', 'admin', 'nobody', typedPassword].map(
+      (name, at) => `${at * 5} a 1.1 LOGIN ${name} !206`,
+    );
+    const before = await run(['audit', '--format', 'sarif'], { [file]: logOf(lines.slice(0, -1)) });
+    const files = { [file]: logOf(lines), stored: before.stdout };
+    const { stdout } = await run(['audit', '--baseline', 'stored', '--format', 'sarif'], files);
+    assert.match(stdout, /user \\"<hidden name 1>/);
+    assert.doesNotMatch(stdout, passwordParts);
+  });
+
   it('is not offered as the correction of a search', async () => {
     const { stderr } = await run(['count', '--by', 'user', '--where', 'user:Hunt3r']);
     assert.match(stderr, /No event/);
