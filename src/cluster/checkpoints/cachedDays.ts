@@ -19,7 +19,8 @@ const minWitnesses = 2;
 
 /**
  * Returns a test for whether a cache should have all of an HSM's day. It should from the day after that HSM's first
- * cached event, except in a lapse. Before that, it should if it has that day of other streams.
+ * cached event, except in a lapse. Before that, it should if it has that day of other streams. One is enough if the
+ * HSM's own stream was being read by then.
  */
 export function createCachedDayTest(
   cached: readonly CachedStream[],
@@ -27,14 +28,16 @@ export function createCachedDayTest(
   const streams = cached.map((stream) => ({ ...stream, firstDay: Math.min(...stream.days) }));
   const byHsm = groupBy(streams, ({ name }) => hsmIdIn(name));
   return ({ hsm = '' }, day) => {
-    const own = byHsm.get(hsmIdIn(hsm))?.find(({ firstDay }) => firstDay <= day);
-    if (own !== undefined && own.firstDay < day) return !hasLapsed(own, day);
+    const named = byHsm.get(hsmIdIn(hsm));
+    const own = named?.find(({ firstDay }) => firstDay <= day) ?? named?.[0];
+    const wasRead = own !== undefined && !hasLapsed(own, day);
+    if (own !== undefined && own.firstDay < day) return wasRead;
     // When the cache was first filled, CloudWatch may have had more expired days of one stream than of another.
     const witnesses = streams.filter(
       (one) =>
         one.days.has(day) && (day - one.firstDay) * dayMs > maxLingerMs && !hasLapsed(one, day),
     );
-    return witnesses.length >= minWitnesses;
+    return witnesses.length >= (wasRead ? 1 : minWitnesses);
   };
 }
 
