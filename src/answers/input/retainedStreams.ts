@@ -82,8 +82,7 @@ export class RetainedStreams {
       if (expired.length > 0) events.sort((one, other) => compareEvents(one.event, other.event));
       if (events.length > 0) yield events;
     }
-    // The cache has the only true copy of a changed event.
-    await this.archived.update((stream) => this.tallies.get(stream)?.lastChangedMs);
+    await this.archived.update();
   }
 
   private async *watchOldest(): AsyncGenerator<readonly StreamEvent[]> {
@@ -105,13 +104,15 @@ export class RetainedStreams {
       const tally = getOrAdd(this.tallies, name, () => new StreamTally(name));
       const kept = byStream.get(name)?.map(({ event }) => event) ?? [];
       const keys = new Set(kept.map(eventKey));
+      const times = new Set(kept.map(({ timestamp }) => timestamp));
       const stored = entries.map(({ event }) => event);
       const vanished = new Set(findVanishedEvents(kept, stored));
       for (const { stream, event } of entries) {
         if (event.timestamp < expiryMs) tally.days.add(dayOf(event));
         if (keys.has(eventKey(event))) continue;
-        if (!vanished.has(event)) tally.addDifference(event, 'changed');
-        else if (event.timestamp < expiryMs) expired.push({ stream, event, isCached: true });
+        if (event.timestamp < expiryMs && vanished.has(event))
+          expired.push({ stream, event, isCached: true });
+        else if (times.has(event.timestamp)) tally.addDifference(event, 'changed');
         else if (!this.isUnread(name, event)) tally.addDifference(event, 'missing');
       }
     }
@@ -131,7 +132,6 @@ class StreamTally {
   /** The days with expired events. */
   readonly days = new Set<number>();
   readonly differences = new Map<string, ComparedRange>();
-  lastChangedMs: number | undefined;
   private readonly boot: BootName;
 
   constructor(readonly name: string) {
@@ -151,7 +151,6 @@ class StreamTally {
       sequences: undefined,
       isOfCache: true,
     });
-    if (verdict === 'changed') this.lastChangedMs = event.timestamp;
   }
 }
 

@@ -56,9 +56,6 @@ interface OpenedStreams {
   readonly targets: readonly (ArchivedStream & FetchTarget)[];
 }
 
-/** For a stream's name: up to when its cached events must not be fetched again, Unix ms. */
-type KeptUntil = (stream: string) => number | undefined;
-
 /** Reads whole streams through an archive, and fetches only what it lacks. */
 export class ArchivedStreams {
   unread: readonly UnreadRange[] = [];
@@ -102,9 +99,9 @@ export class ArchivedStreams {
    * Fetches what the cache lacks, and sets `unread` and `report`.
    * @throws HumanError if the cache cannot be used or brought up to date
    */
-  async update(keptUntil: KeptUntil = () => undefined): Promise<void> {
+  async update(): Promise<void> {
     try {
-      await this.fill((this.opened ??= await this.openStreams()), keptUntil);
+      await this.fill((this.opened ??= await this.openStreams()));
     } catch (error) {
       throw explainArchiveError(error, this.options.folder);
     }
@@ -144,9 +141,9 @@ export class ArchivedStreams {
     return { deleted, targets };
   }
 
-  private async fill({ deleted, targets }: OpenedStreams, keptUntil: KeptUntil): Promise<void> {
+  private async fill({ deleted, targets }: OpenedStreams): Promise<void> {
     const { archive, directory, report } = this;
-    await this.fetchNew(targets, keptUntil);
+    await this.fetchNew(targets);
     for (const target of targets) {
       if (this.unread.some(({ stream }) => stream === target.stream)) continue;
       await forgetListedEnd(directory.files, target);
@@ -270,42 +267,37 @@ export class ArchivedStreams {
    * Fetches the ranges in which new events are likely. Refetches a whole stream if its metadata shows a delivery that
    * was in none of them.
    */
-  private async fetchNew(targets: readonly FetchTarget[], keptUntil: KeptUntil): Promise<void> {
+  private async fetchNew(targets: readonly FetchTarget[]): Promise<void> {
     const { refetchMs = maxLateMs } = this.options;
     // With a shorter `refetchMs`, whole streams are left to a later run.
     const delivered = refetchMs >= maxLateMs ? targets.filter(hasNewDelivery) : [];
     const countsBefore = new Map<FetchTarget, number>();
     for (const target of delivered) countsBefore.set(target, await countTopUps(target));
-    await this.fetch(targets, keptUntil);
+    await this.fetch(targets);
 
     const unexplained: FetchTarget[] = [];
     for (const [target, before] of countsBefore) {
       if ((await countTopUps(target)) > before) continue;
       unexplained.push({ ...target, finalBeforeMs: 0, topUps: [{ ...allTime, eventBeforeMs: 0 }] });
     }
-    if (unexplained.length > 0 && this.unread.length === 0)
-      await this.fetch(unexplained, keptUntil);
+    if (unexplained.length > 0 && this.unread.length === 0) await this.fetch(unexplained);
   }
 
-  private async fetch(targets: readonly FetchTarget[], keptUntil: KeptUntil): Promise<void> {
-    const streams = targets.map((target) => limitTopUps(target, keptUntil(target.stream.name)));
+  private async fetch(streams: readonly FetchTarget[]): Promise<void> {
     const isTemporary = isTemporaryPath(this.options.folder);
-    const fetching = new RangeFetch({ ...this.options, streams, range: allTime, isTemporary });
+    const fetching = new RangeFetch({
+      ...this.options,
+      streams,
+      range: allTime,
+      isTemporary,
+      keepsEdited: true,
+    });
     for await (const _ of fetching.run());
     this.options.signal?.throwIfAborted();
     this.unread = fetching.unread;
     // The cache covers the part that failed, but may lack its late events.
     if (fetching.failure !== undefined && this.unread.length === 0) throw fetching.failure;
   }
-}
-
-/** Leaves out the time up to `keptMs`, since a fetched event replaces a cached one of the same millisecond. */
-function limitTopUps(target: FetchTarget, keptMs: number | undefined): FetchTarget {
-  if (keptMs === undefined) return target;
-  const topUps = target.topUps
-    ?.map((part) => ({ ...part, from: Math.max(part.from, keptMs + 1) }))
-    .filter(({ from, to }) => from < to);
-  return { ...target, topUps };
 }
 
 /** Whether the list of streams shows a delivery since a cached stream was last read. */

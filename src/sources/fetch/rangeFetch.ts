@@ -4,7 +4,7 @@ import type { Clock } from '../clock';
 import { eventsInRange, countCharacters, sortStoredEvents } from '../model/storedEvents';
 import { asHumanError, HumanError } from '../humanError';
 import { temporaryFetchError } from '../files/temporaryPath';
-import { findVanishedEvents } from '../model/knownEvents';
+import { createKnownEventFilter, findVanishedEvents } from '../model/knownEvents';
 import type { EventPage, LogSource } from '../model/logSource';
 import type { StoredEvent, StreamName } from '../model/logGroup';
 import type { EventCache } from '../cache/eventCache';
@@ -30,6 +30,8 @@ export interface FetchOptions {
   readonly cache?: Pick<EventCache, 'makeRoom' | 'freeAll'>;
   /** Whether the events are written to TMPDIR, where they are not kept. */
   readonly isTemporary?: boolean;
+  /** Whether a cached event stays beside the one that the service now has in its place. */
+  readonly keepsEdited?: boolean;
   readonly clock: Clock;
   /** In [0, 1). */
   readonly random: () => number;
@@ -272,7 +274,7 @@ export class RangeFetch {
     this.characters += countCharacters(taken.events);
   }
 
-  /** Adds the cached events that a page lacks, which can only have expired. */
+  /** Adds the cached events that a page lacks, which have expired or were removed. */
   private async writeWithExpired(lane: Lane, page: CoveredRange): Promise<void> {
     const { cache } = lane.fetch;
     const parts = cache.splitAtSegments(page.range);
@@ -280,7 +282,10 @@ export class RangeFetch {
       const events = eventsInRange(page.events, range.from, range.to);
       // Another window may have evicted them.
       const cached = await cache.collect(range).catch(ifMissing([]));
-      await this.write(lane, { events, range }, findVanishedEvents(events, cached));
+      const lacked = this.options.keepsEdited
+        ? createKnownEventFilter(events)(cached)
+        : findVanishedEvents(events, cached);
+      await this.write(lane, { events, range }, lacked);
     }
   }
 

@@ -64,14 +64,21 @@ describe('a log group of which two thirds have expired @slow', () => {
       assertOutcome(await audit('--format', 'md'), 1, claim);
     });
 
-    it('reports an edit after the checkpoint every time, and keeps the original', async () => {
+    it('reports an edit after the checkpoint every time, and keeps both texts', async () => {
       await group.fillCache([...nights, 29]);
       group.edit(second, 28);
       const edit = /CloudWatch and the cache differ in 1 event of hsm-b+ \(2026-03-29\)/;
       assertOutcome(await audit(), 1, edit);
       assertOutcome(await audit(), 1, edit);
       const { stdout } = await runOnDisk(['decode', group.pathOf('cache'), '--format', 'ndjson']);
-      assert.deepEqual([stdout.split('\n').length - 1, stdout.includes('singer')], [180, false]);
+      assert.deepEqual([stdout.split('\n').length - 1, stdout.includes('singer')], [181, true]);
+    });
+
+    it('reports an edit that a run without the checkpoint has fetched since', async () => {
+      await group.fillCache([...nights, 29]);
+      group.edit(second, 28);
+      await group.fillCache([30, 30]);
+      assertOutcome(await audit(), 1, /CloudWatch and the cache differ in 1 event of hsm-b+ /);
     });
 
     it('takes an expired event from CloudWatch for as long as that has it', async () => {
@@ -103,6 +110,14 @@ describe('a log group of which two thirds have expired @slow', () => {
         assertOutcome(await audit(), 1, pattern);
       });
     }
+
+    it('reports the oldest days of an HSM that were cut, if one other HSM has them', async () => {
+      group.remove(first, 0, 8);
+      group.remove(third, 0, 40);
+      await group.fillCache(nights);
+      group.restore();
+      assertOutcome(await audit(), 1, /8 events of hsm-a+ are gone \(2026-03-05 to 2026-03-08,/);
+    });
 
     const partialCaches: Readonly<Record<string, readonly [() => Promise<void>, number]>> = {
       'was started late': [() => group.fillCache([27]), 60],
