@@ -73,8 +73,9 @@ export class RetainedStreams {
   /** Yields all events, oldest first. */
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
     const { saved, retention } = this.expiry;
-    const pairs = pairByTime(this.watchOldest(), this.archived.storedEvents());
-    for await (const [fetched, cached] of pairs) {
+    // The cache is opened first, because another run may add events to it that are newer than the fetch.
+    const pairs = pairByTime(this.archived.storedEvents(), this.watchOldest());
+    for await (const [cached, fetched] of pairs) {
       const expiry = computeExpiry(saved, await retention(), this.oldestFetchedMs);
       const expired = this.compare(fetched, cached, (expiry?.before ?? -Infinity) + expiryMarginMs);
       this.cachedEvents += expired.length;
@@ -149,7 +150,7 @@ class StreamTally {
       verdict,
       events,
       sequences: undefined,
-      isOfCache: true,
+      isOfLocalCopy: true,
     });
   }
 }

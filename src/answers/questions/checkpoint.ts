@@ -1,7 +1,11 @@
 import * as l10n from '@vscode/l10n';
 import { isRebuilt } from '../../cluster/checkpoints/canonicalForm';
 import { findEarliestUsecs } from '../../cluster/checkpoints/dayEvents';
-import { type Checkpoint, checkpointTimes } from '../../cluster/checkpoints/checkpoint';
+import {
+  type Checkpoint,
+  checkpointTimes,
+  type Expiry,
+} from '../../cluster/checkpoints/checkpoint';
 import { hashNewEvents, type HashedBoots } from '../../cluster/checkpoints/comparison';
 import { EventsByBoot } from '../../cluster/checkpoints/eventsByBoot';
 import { findClusterId } from '../../log/syntax/streamNames';
@@ -102,7 +106,7 @@ export async function checkpointGroupedLogs(
     );
   }
   const cluster = logs.cluster ?? before?.cluster;
-  const expiry = group?.expiry ?? before?.expiry;
+  const expiry = before ? (group?.expiry ?? before.expiry) : firstExpiry(group?.expiry, logs);
   return {
     checkpoint: { cluster, made: nowMs, previous: previous?.sha256, expiry, boots },
     isSequel,
@@ -111,6 +115,13 @@ export async function checkpointGroupedLogs(
     ranges,
     conflicts,
   };
+}
+
+/** Files may be older than the retention, if it was raised. What the log group lacks already cannot be lost later. */
+function firstExpiry(expiry: Expiry | undefined, { groupBoots = [] }: GroupedLogs) {
+  const oldestMs = Math.floor(usecsToMs(findEarliestUsecs(groupBoots)));
+  if (expiry === undefined || oldestMs === Infinity) return expiry;
+  return { ...expiry, before: Math.max(expiry.before, oldestMs) };
 }
 
 /** Whether logs that begin at a time (Unix µs) follow a checkpoint, or repeat only its last day. */

@@ -1,11 +1,16 @@
 /** Keeps files and caches from hiding what a log group has lost or changed. */
 import type { ReferenceBoot } from '../../cluster/checkpoints/bootPairs';
-import { bootNameKey, byBoot } from '../../cluster/checkpoints/checkpoint';
+import {
+  bootNameKey,
+  byBoot,
+  type Checkpoint,
+  checkpointTimes,
+} from '../../cluster/checkpoints/checkpoint';
 import { isChangedOrMissing } from '../../cluster/checkpoints/checkpointTest';
 import { compareBoots, type ComparisonOptions } from '../../cluster/checkpoints/comparison';
 import type { ComparedRange } from '../../cluster/checkpoints/ranges';
 import type { Steps } from '../../log/collections/slices';
-import type { CacheComparison } from '../input/retainedStreams';
+import { hsmIdIn } from '../../log/syntax/hsmId';
 import type { GroupedLogs } from './logGrouper';
 
 /**
@@ -28,13 +33,32 @@ export function* addGroupDifferences(
   ].sort((one, other) => byBoot(one.boot, other.boot) || one.day - other.day);
 }
 
-/** Adds the days on which a log group differs from its cache, unless the checkpoint has shown that already. */
-export function addCacheDifferences(
+/**
+ * Finds the events after a checkpoint that files have, and that the log group beside them has lost before their time.
+ * @param settledUsecs later events may have arrived after the log group was read
+ */
+export function* findLaterLosses(
+  checkpoint: Checkpoint,
+  settledUsecs: number,
+  { boots, groupBoots }: GroupedLogs,
+  options: ComparisonOptions,
+): Steps<readonly ComparedRange[]> {
+  if (groupBoots === undefined) return [];
+  const named = boots.filter(({ hsm = '' }) => hsmIdIn(hsm) !== undefined);
+  const sinceUsecs = Math.max(options.sinceUsecs ?? -Infinity, checkpointTimes(checkpoint).to);
+  const ranges = yield* compareBoots(named, groupBoots, { ...options, sinceUsecs });
+  return ranges
+    .filter(({ verdict }) => verdict === 'missing')
+    .filter(({ differences }) => differences?.some(({ timeUsecs }) => timeUsecs < settledUsecs))
+    .map((range) => ({ ...range, isOfLocalCopy: true }));
+}
+
+/** Adds the days on which a log group differs from a cache or files, unless the checkpoint has shown that already. */
+export function addLocalDifferences(
   ranges: readonly ComparedRange[],
-  cache: CacheComparison | undefined,
+  differences: readonly ComparedRange[],
 ): readonly ComparedRange[] {
-  if (cache === undefined) return ranges;
   const keyOf = ({ boot, day }: ComparedRange): string => `${day} ${boot.hsm}`;
   const differing = new Set(ranges.filter(isChangedOrMissing).map(keyOf));
-  return [...ranges, ...cache.differences.filter((range) => !differing.has(keyOf(range)))];
+  return [...ranges, ...differences.filter((range) => !differing.has(keyOf(range)))];
 }

@@ -19,7 +19,7 @@ import { type ExpiringLog, isLogGroup } from '../input/groupLog';
 import type { InputNotes } from '../input/inputNotes';
 import { isUnread } from '../input/note';
 import { explainEmptyGroup } from './emptyGroup';
-import { addCacheDifferences, addGroupDifferences } from './groupDifferences';
+import { addGroupDifferences, addLocalDifferences, findLaterLosses } from './groupDifferences';
 import {
   assertOneCluster,
   fetchGroupExpiry,
@@ -140,7 +140,11 @@ export async function verifyGroupedLogs(
   // Files may have an expired day that the cache lacks.
   const alone = { ...options, isCached: undefined };
   const compared = await run(addGroupDifferences(ofAll, reference.boots, logs, alone), task);
-  const ranges = addCacheDifferences(compared, cache);
+  const settled = msToUsecs((files.find(isLogGroup)?.readAtMs ?? Infinity) - settleMs);
+  const lost = saved
+    ? await run(findLaterLosses(saved.checkpoint, settled, logs, alone), task)
+    : [];
+  const ranges = addLocalDifferences(addLocalDifferences(compared, cache?.differences ?? []), lost);
   const events = countByVerdict(ranges);
   const result = decideResult(ranges, logs, 'hasUnread' in reference ? reference : undefined);
   const cluster = logs.cluster ?? reference.cluster;

@@ -78,16 +78,16 @@ export function observeCheckpointTest(
 }
 
 function formatHeadline(test: CheckpointTest): string {
-  if (differsOnlyFromCache(test.ranges))
-    return l10n.t('The log in CloudWatch differs from the cache');
+  if (differsOnlyFromLocalCopy(test.ranges))
+    return l10n.t('The log in CloudWatch differs from its local copy');
   return test.events.changed > 0
     ? l10n.t('The log has changed since {0}', checkpointName(test))
     : l10n.t('Events have been removed since {0}', checkpointName(test));
 }
 
 /** For a log that has changed: whether the checkpoint is too old to show that. */
-export function differsOnlyFromCache(ranges: readonly ComparedRange[]): boolean {
-  return ranges.filter(isChangedOrMissing).every(({ isOfCache }) => isOfCache);
+export function differsOnlyFromLocalCopy(ranges: readonly ComparedRange[]): boolean {
+  return ranges.filter(isChangedOrMissing).every(({ isOfLocalCopy }) => isOfLocalCopy);
 }
 
 function shortenedRetention({ shortened: sentence, sha256 }: CheckpointTest): Observation[] {
@@ -170,7 +170,7 @@ export function checkpointNotes(test: CheckpointTest, times: AuditedTimes): read
     changed: [
       l10n.t(
         'Changed: the log differs from {0}.',
-        differsOnlyFromCache(test.ranges) ? l10n.t('the cache') : checkpoint,
+        differsOnlyFromLocalCopy(test.ranges) ? l10n.t('its local copy') : checkpoint,
       ),
     ],
     incomplete: [l10n.t('Not verified: the log could not be fully compared with {0}.', checkpoint)],
@@ -237,11 +237,11 @@ function describeDifference({ first, last, events }: RangeRun): string {
   const days = formatFromTo(formatDayNumber(first.day), formatDayNumber(last.day));
   const numbers = formatFromTo(formatHex(first.sequences?.[0]), formatHex(last.sequences?.[1]));
   const where = numbers === '' ? days : l10n.t('{0}, sequence {1}', days, numbers);
-  if (first.isOfCache) {
+  if (first.isOfLocalCopy) {
     const count = formatEventCount(events);
     return first.verdict === 'changed'
-      ? l10n.t('CloudWatch and the cache differ in {0} of {1} ({2}).', count, log, where)
-      : l10n.t('CloudWatch has lost {0} of {1} that the cache has ({2}).', count, log, where);
+      ? l10n.t('CloudWatch and the local copy differ in {0} of {1} ({2}).', count, log, where)
+      : l10n.t('CloudWatch has lost {0} of {1} that the local copy has ({2}).', count, log, where);
   }
   if (events === 1)
     return first.verdict === 'changed'

@@ -47,8 +47,8 @@ export interface DayRange {
   readonly earlier?: number;
   /** Of added events: whether they belong among the hashed ones, but reached CloudWatch later. */
   readonly isLate?: true;
-  /** Whether it is the cache that CloudWatch differs from, and not the checkpoint. */
-  readonly isOfCache?: true;
+  /** Whether CloudWatch differs from a cache or files that were read with it, and not from the checkpoint. */
+  readonly isOfLocalCopy?: true;
   /** Against a copy: the first `maxDifferences` events of a range that differs. */
   readonly differences?: readonly EventDifference[];
 }

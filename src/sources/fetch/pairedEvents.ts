@@ -2,7 +2,7 @@ import type { StreamEvent } from './streamMerge';
 
 type Events = readonly StreamEvent[];
 
-/** Cuts two readings, both oldest first, at the same times, so that they can be compared piece by piece. */
+/** Cuts two readings, both oldest first, at the same times, so that they can be compared piece by piece. `one` begins first. */
 export async function* pairByTime(
   one: AsyncGenerator<Events>,
   other: AsyncGenerator<Events>,

@@ -176,7 +176,7 @@ function buildSegments(
         const hsm = wanted === 'missing' ? undefined : hsms.get(first.boot.hsm ?? '');
         const to = Math.min(
           (last.day + 1) * dayUsecs,
-          first.isOfCache ? Infinity : msToUsecs(checkpoint?.madeAtMs ?? 0),
+          first.isOfLocalCopy ? Infinity : msToUsecs(checkpoint?.madeAtMs ?? 0),
           hsm?.lastUsecs ?? Infinity,
         );
         return {

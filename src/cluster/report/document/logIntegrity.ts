@@ -6,7 +6,7 @@ import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import {
-  differsOnlyFromCache,
+  differsOnlyFromLocalCopy,
   formatCheckpointAge,
   formatTooNew,
   isChangedOrMissing,
@@ -239,9 +239,9 @@ function countEvents(ranges: readonly ComparedRange[], wanted: ComparedRange['ve
 }
 
 function describeDifference(all: readonly ComparedRange[], checkpoint: string): string {
-  if (differsOnlyFromCache(all))
-    return l10n.t('events in CloudWatch differ from the cache, or are gone');
-  const ranges = all.filter(({ isOfCache }) => !isOfCache);
+  if (differsOnlyFromLocalCopy(all))
+    return l10n.t('events in CloudWatch differ from the local copy, or are gone');
+  const ranges = all.filter(({ isOfLocalCopy }) => !isOfLocalCopy);
   const missing = countEvents(ranges, 'missing');
   if (missing === 0) return l10n.t('events differ from {0}', checkpoint);
   if (countEvents(ranges, 'changed') > 0)

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
 import { logGroup } from '../../../fixtures/containers/storedEvents';
+import { until } from '../../../host/until';
 import { type Outcome, runOnDisk } from '../fakeIo';
 import { ExpiringGroup, hsms } from './expiringGroup';
 
@@ -52,22 +54,23 @@ describe('a log group of which two thirds have expired @slow', () => {
       for (const hsm of hsms) group.remove(hsm, 0, 22);
       const outcome = await audit();
       assertOutcome(outcome, 1, /4 events of hsm-a+ are gone \(2026-03-21 to 2026-03-22,/);
-      assert.doesNotMatch(outcome.stdout, /that the cache has/);
+      assert.doesNotMatch(outcome.stdout, /that the local copy has/);
     });
 
     it('reports an end that was cut after the checkpoint', async () => {
       await group.fillCache([...nights, 30]);
       group.remove(first, 28, 40);
-      const lost = /CloudWatch has lost 4 events of hsm-a+ that the cache has \(2026-03-29 to/;
+      const lost = /CloudWatch has lost 4 events of hsm-a+ that the local copy has \(2026-03-29 to/;
       assertOutcome(await audit(), 1, lost);
-      const claim = /changed outside this period:\*\* events in CloudWatch differ from the cache/;
+      const claim =
+        /changed outside this period:\*\* events in CloudWatch differ from the local copy/;
       assertOutcome(await audit('--format', 'md'), 1, claim);
     });
 
     it('reports an edit after the checkpoint every time, and keeps both texts', async () => {
       await group.fillCache([...nights, 29]);
       group.edit(second, 28);
-      const edit = /CloudWatch and the cache differ in 1 event of hsm-b+ \(2026-03-29\)/;
+      const edit = /CloudWatch and the local copy differ in 1 event of hsm-b+ \(2026-03-29\)/;
       assertOutcome(await audit(), 1, edit);
       assertOutcome(await audit(), 1, edit);
       const { stdout } = await runOnDisk(['decode', group.pathOf('cache'), '--format', 'ndjson']);
@@ -78,7 +81,21 @@ describe('a log group of which two thirds have expired @slow', () => {
       await group.fillCache([...nights, 29]);
       group.edit(second, 28);
       await group.fillCache([30, 30]);
-      assertOutcome(await audit(), 1, /CloudWatch and the cache differ in 1 event of hsm-b+ /);
+      assertOutcome(await audit(), 1, /CloudWatch and the local copy differ in 1 event of hsm-b+ /);
+    });
+
+    it('is unchanged if another run fills the cache meanwhile', async () => {
+      await group.fillCache(nights);
+      const { faults, requests } = group.endpoint;
+      const before = requests.length;
+      const release = faults.hold({ operation: 'DescribeLogGroups', next: 1 });
+      const running = audit();
+      await until('the audit waits', () =>
+        requests.slice(before).some(({ operation }) => operation === 'DescribeLogGroups'),
+      );
+      await group.fillCache([31]);
+      release();
+      assertOutcome(await running, 0, /^Verified: all 162/m);
     });
 
     it('takes an expired event from CloudWatch for as long as that has it', async () => {
@@ -175,6 +192,33 @@ describe('a log group of which two thirds have expired @slow', () => {
         const renewed = await runOnDisk(['checkpoint', logGroup, copy, '--previous', checkpoint]);
         assert.equal(renewed.code, 1);
       }
+    });
+
+    it('fails if CloudWatch has lost events after the checkpoint that the copy has', async () => {
+      await group.fillCache([...nights, 30]);
+      const copies = [group.saveFiles(30), group.pathOf('cache')];
+      group.remove(first, 28, 40);
+      group.goTo(30);
+      for (const copy of copies)
+        assertOutcome(await group.audit(copy), 1, /CloudWatch has lost 4 events of hsm-a+ that/);
+    });
+
+    it('is unchanged if the copy has events that arrived after the log group was read', async () => {
+      const files = group.saveFiles(31);
+      group.goTo(30);
+      assertOutcome(await group.audit(files, '--until', '2026-03-28'), 0, /^Verified: all 162/m);
+    });
+
+    it('is unchanged if the retention was raised before the first checkpoint', async () => {
+      const files = group.saveFiles(30);
+      group.retentionDays = 365;
+      group.goTo(30, 20);
+      const { stdout } = await runOnDisk(['checkpoint', logGroup, files]);
+      writeFileSync(group.pathOf('checkpoint.json'), stdout);
+      group.goTo(31, 20);
+      assertOutcome(await group.audit(files, '--until', '2026-03-31'), 0, /^Verified: all 180/m);
+      group.goTo(31, 22);
+      assertOutcome(await group.audit(files), 1, /4 events of hsm-a+ are gone/);
     });
 
     it('fails if CloudWatch has lost everything', async () => {
