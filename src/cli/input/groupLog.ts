@@ -151,6 +151,7 @@ export function openGroupLog(
         }
         if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
         if (seen.size === 0) await explain(Infinity);
+        signal.throwIfAborted();
         if (!isPartial) emptyStreams = streams.filter((stream) => !seen.has(stream.name));
       } catch (error) {
         if (mayBePath && !signal.aborted)
