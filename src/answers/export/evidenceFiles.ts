@@ -4,6 +4,7 @@ import { exportSteps, type EventList, type ExportFormat } from './exportedEvents
 import { inSlices, type Slicing } from '../../log/collections/slices';
 import {
   assessCompleteness,
+  assessLosses,
   type FinishedAudit,
   replayEvidence,
   renderEvidenceReport,
@@ -99,7 +100,8 @@ export async function buildEvidenceFiles(
       ...assessCompleteness(record, logs, known),
       decodedFromTheseBytes: new TextDecoder().decode(bytes) === named?.log.text,
     };
-    sources.push(source);
+    // The report has a finding for these, and must not call the source unread.
+    sources.push({ ...source, ...assessLosses(record, logs, request.audit) });
     for (const log of logs) sourceByLog[log] = source;
     signal.throwIfAborted();
   }

@@ -1,3 +1,7 @@
+import * as l10n from '@vscode/l10n';
+import { sumEvents } from '../../cluster/checkpoints/verifiedShare';
+import { hsmIdIn } from '../../log/syntax/hsmId';
+import { formatInteger } from '../../log/text/quantities';
 import type { LoadedRules } from '../../cluster/findings/rules/rule';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { HsmGap } from '../../cluster/record/tables/hsms';
@@ -47,6 +51,22 @@ export function assessCompleteness(
       isComplete === true && record?.blind.whyUnproven() !== undefined ? undefined : isComplete,
     ...(gaps.length > 0 && { gaps: gaps.map(gapFacts) }),
   };
+}
+
+/** Marks a source whose HSM has lost events by the audit's comparison. A loss at the end leaves no gap. */
+export function assessLosses(
+  record: ClusterRecord | undefined,
+  logs: readonly number[],
+  audit: FinishedAudit | undefined,
+): Pick<EvidenceSource, 'complete' | 'missing'> {
+  const hsms = record?.hsms.filter(({ lastEvent }) => logs.includes(logOf(lastEvent))) ?? [];
+  const ids = hsms.map(({ name }) => hsmIdIn(name) ?? name);
+  const lost = audit?.checkpoint?.ranges.filter(
+    ({ verdict, boot: { hsm = '' } }) => verdict === 'missing' && ids.includes(hsmIdIn(hsm) ?? hsm),
+  );
+  if (!lost?.length) return {};
+  const count = formatInteger(sumEvents(lost));
+  return { complete: false, missing: l10n.t('Events that are gone: {0}. See the report.', count) };
 }
 
 function gapFacts({ hsm, rebootCounter, first, last, from, to }: HsmGap): EvidenceGap {

@@ -62,7 +62,7 @@ export interface EvidenceSource extends EvidenceFile, EventCounts {
   readonly excerpt?: string | undefined;
   /** The requested time range. */
   readonly range?: SourceRange;
-  /** A sentence describing what could not be read. */
+  /** A sentence describing what could not be read, or is gone. */
   readonly missing?: string | undefined;
   /** Absent if no event is from that cache. */
   readonly fromCache?: CachedPart | undefined;

@@ -5,6 +5,7 @@ import type { EvidenceManifest } from '../../../../src/answers/export/manifest';
 import { cliCommands } from '../../../../src/cli/commands';
 import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { logGroup } from '../../../fixtures/containers/storedEvents';
+import { until } from '../../../host/until';
 import { runOnDisk } from '../fakeIo';
 import { ExpiringGroup, hsms } from './expiringGroup';
 
@@ -81,6 +82,31 @@ describe('audit --evidence @slow', () => {
     assert.equal((await runOnDisk(['verify', logGroup, '--against', folder])).code, 0);
   });
 
+  it('does not call a stream complete whose end was cut', async () => {
+    await group.writeCheckpoints(9);
+    group.remove(first, 7, 40);
+    group.goTo(10);
+    assert.equal((await group.audit('--evidence', folder)).code, 1);
+    const [cut, ...others] = readManifest().sources;
+    assert.deepEqual(
+      [cut?.complete, cut?.missing],
+      [false, 'Events that are gone: 4. See the report.'],
+    );
+    assert.deepEqual(
+      others.map(({ complete }) => complete),
+      [true, true],
+    );
+    assert.doesNotMatch(read('report.html'), /Not read completely/);
+  });
+
+  it('does not call a stream complete whose last events may have expired unseen', async () => {
+    group.remove(first, 12, 40);
+    await group.fillCache([9, 27]);
+    const cached = [logGroup, '--no-cloudtrail', '--cache', group.pathOf('cache')];
+    await runOnDisk(['audit', ...cached, '--evidence', folder]);
+    assert.notEqual(readManifest().sources[0]?.complete, true);
+  });
+
   it('says that all events are from the cache if CloudWatch was not compared with it', async () => {
     await group.fillCache([9]);
     const cache = group.pathOf('cache');
@@ -110,6 +136,30 @@ describe('audit --evidence @slow', () => {
     const { code, stderr } = await runOnDisk(['audit', ...operands, '--evidence', folder]);
     assert.deepEqual([code, existsSync(folder)], [2, false]);
     assert.match(stderr, /No evidence was written to .*: the audit failed/);
+  });
+
+  it('writes nothing if it is interrupted after the last event was fetched', async () => {
+    group.goTo(12);
+    const release = group.endpoint.faults.hold({ operation: 'DescribeLogGroups' });
+    const handlers: (() => void)[] = [];
+    const running = runOnDisk(
+      ['audit', logGroup, '--no-cloudtrail', '--since', '2026-03-01', '--evidence', folder],
+      undefined,
+      {
+        onInterrupt(handler) {
+          handlers.push(handler);
+          return () => undefined;
+        },
+      },
+    );
+    await until('the retention is asked for', () =>
+      group.endpoint.requests.some(({ operation }) => operation === 'DescribeLogGroups'),
+    );
+    for (const interrupt of handlers) interrupt();
+    release();
+    const { code, stderr } = await running;
+    assert.deepEqual([code, existsSync(folder)], [2, false]);
+    assert.match(stderr, /It was interrupted/);
   });
 
   it('refuses a pipe, a search, and an output file among the evidence', async () => {
