@@ -2,14 +2,22 @@
 import { inBatches } from '../../../../log/collections/batches';
 import { groupBy } from '../../../../log/collections/maps';
 import type { Steps } from '../../../../log/collections/slices';
-import { dayUsecs } from '../../../../log/time/units';
+import { dayUsecs, type UsecsRange } from '../../../../log/time/units';
 import { logOf, type RecordLog } from '../../../record/recordLog';
 import { hsmOfRow } from '../../../record/replay/bootEvents';
-import type { HsmGap } from '../../../record/tables/hsms';
+import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
 import { UnreadTimes } from '../../../unreadTimes';
 import type { AuditContext } from '../../activity/auditContext';
 import type { Fault } from '../../activity/faults';
 import { countMissedLogins } from '../../activity/missedLogins';
+
+/** The pauses of an HSM between events with consecutive numbers. Lengths are in µs. */
+interface Pauses {
+  readonly count: number;
+  readonly sum: number;
+  readonly longest: number;
+  readonly second: number;
+}
 
 /** One fault for each lapse. */
 export function* findLapseFaults(context: AuditContext): Steps<readonly Fault[]> {
@@ -30,30 +38,45 @@ export function* findLapseFaults(context: AuditContext): Steps<readonly Fault[]>
 /** The gaps that lapses explain in full, because their HSM may have been idle for the rest of the time. */
 export function* findLapsedGaps(context: AuditContext): Steps<ReadonlySet<HsmGap>> {
   const { blind, record } = context.facts;
-  const idleTimes = new Map<string, number>();
+  const pausesByHsm = new Map<string, Pauses>();
   const found = new Set<HsmGap>();
   for (const [gap, lapses] of groupBy(blind.causedBy('lapse'), (one) => one.gap)) {
     const log = gap && record.logs[logOf(gap.before)];
     if (gap === undefined || log === undefined) continue;
-    const idleUsecs = idleTimes.get(gap.hsm) ?? (yield* measureIdleUsecs(log, gap.hsm, context));
-    idleTimes.set(gap.hsm, idleUsecs);
+    const pauses = pausesByHsm.get(gap.hsm) ?? (yield* measurePauses(log, gap.hsm));
+    pausesByHsm.set(gap.hsm, pauses);
     const rest = new UnreadTimes(lapses).readParts(gap.from, gap.to);
-    if (
-      rest.every(({ from, to }) => to - from <= idleUsecs && !countMissedLogins(from, to, context))
-    )
-      found.add(gap);
+    const hasLogins = rest.some(({ from, to }) => countMissedLogins(from, to, context));
+    if (!hasLogins && mayHaveIdled(gap, rest, pauses, context)) found.add(gap);
   }
   return found;
 }
 
-/** How long an HSM may go without an event, judged by its pauses between consecutive numbers. Infinity if its log is too short to tell. */
-function* measureIdleUsecs(
-  log: RecordLog,
-  hsm: string,
-  { thresholds }: AuditContext,
-): Steps<number> {
+/** @param rest the parts of the gap that lie in no lapse */
+function mayHaveIdled(
+  gap: HsmGap,
+  rest: readonly UsecsRange[],
+  { count, sum, longest, second }: Pauses,
+  { thresholds: { alikeFactor, deliveryDelay, rhythmDays } }: AuditContext,
+): boolean {
+  // The longest pause may have been an outage, so only one that recurs gets a margin.
+  const usual = Math.max(longest, alikeFactor * second);
+  // Events that were still on their way at the last reading have expired too.
+  const unusual = rest
+    .map(({ from, to }) => to - from)
+    .filter((one) => one > usual + deliveryDelay);
+  if (unusual.length === 0) return true;
+  if (sum >= rhythmDays * dayUsecs) return false;
+  // A shorter log may not have shown a weekend yet. If it has a pace, the number of missing events decides:
+  // is it nearer to that of an HSM which was idle in those parts, or of one which went on working?
+  if (sum <= alikeFactor * usual) return true;
+  const midwayUsecs = gap.to - gap.from - unusual.reduce((all, one) => all + one) / 2;
+  return Number(countMissingEvents([gap])) <= (midwayUsecs * count) / sum;
+}
+
+function* measurePauses(log: RecordLog, hsm: string): Steps<Pauses> {
   const { table } = log;
-  const pauses = { longest: 0, second: 0, sum: 0 };
+  const pauses = { count: 0, sum: 0, longest: 0, second: 0 };
   const previous = { timeUsecs: NaN, sequence: NaN };
   yield* inBatches(0, table.length, (from, to) => {
     for (let row = from; row < to; row++) {
@@ -61,7 +84,8 @@ function* measureIdleUsecs(
       const timeUsecs = table.timeUsecs(row);
       const sequence = Number(table.exactSequence(row));
       const pause = timeUsecs - previous.timeUsecs;
-      if (sequence === previous.sequence + 1 && pause > 0) {
+      if (sequence === previous.sequence + 1 && pause >= 0) {
+        pauses.count++;
         pauses.sum += pause;
         pauses.second = Math.max(pauses.second, Math.min(pauses.longest, pause));
         pauses.longest = Math.max(pauses.longest, pause);
@@ -70,9 +94,5 @@ function* measureIdleUsecs(
       previous.sequence = sequence;
     }
   });
-  if (pauses.sum < thresholds.rhythmDays * dayUsecs) return Infinity;
-  // The longest pause may have been an outage, so only one that recurs gets a margin.
-  const usual = Math.max(pauses.longest, thresholds.alikeFactor * pauses.second);
-  // Events that were still on their way at the last reading have expired too.
-  return usual + thresholds.deliveryDelay;
+  return pauses;
 }

@@ -130,6 +130,25 @@ describe('events that expired before they were cached', () => {
     });
   }
 
+  it('do not explain a longer gap in a log of a few days, unless it lacks only their events', () => {
+    const missing = (lostUntil: number) => {
+      const script = [logins('a', [0, 2]), lost('a', [2, lostUntil]), logins('a', [10, 12])];
+      return sentences('events-missing', audit(script, 'a', [[2, 8]])).join();
+    };
+    assert.match(missing(10), /^96 events are missing/);
+    assert.equal(missing(8), '');
+  });
+
+  it('explain any gap of an HSM that is used too rarely to have a pace', () => {
+    const script = [
+      '0 a 1.1 LOGIN signer',
+      `${daySeconds} a 2.1 LOGIN signer`,
+      lost('a', [2, 8]),
+      logins('a', [15, 16]),
+    ];
+    assert.deepEqual(sentences('events-missing', audit(script, 'a', [[2, 8]])), []);
+  });
+
   it('do not explain a gap in which another HSM logged logins after them', () => {
     const script = [...withGap('a', [2, 9]), ...withGap('b', [2, 8])];
     assert.match(
