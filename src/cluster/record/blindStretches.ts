@@ -59,7 +59,7 @@ export class BlindStretches {
     this.stretches = causes.flatMap((cause) => stretches.filter((one) => one.cause === cause));
     const unread = this.causedBy('unread');
     this.unloaded = new UnreadTimes(unread);
-    this.holes = new UnreadTimes([...unread, ...this.causedBy('lapse')], unread.length > 0);
+    this.holes = new UnreadTimes(this.stretches.filter(isHole), unread.length > 0);
   }
 
   /** This list and further stretches. */
@@ -87,10 +87,17 @@ export class BlindStretches {
     );
   }
 
-  /** Whether events of a time have expired unseen, on one HSM or on any. */
-  hasLapse(from: number, to: number, hsm?: string): boolean {
-    const whose = hsm === undefined ? 'every HSM' : [{ name: hsm }];
-    return this.stretches.some((one) => one.cause === 'lapse' && this.blinds(one, from, to, whose));
+  /**
+   * Whether a time touches one of the `holes`. Ask this to excuse an event whose companion is absent, such as a command
+   * without its approval. `whyUnproven` would excuse them all, once a log lacks numbers or a file is damaged.
+   */
+  hasHole(from: number, to: number, whose: Whose = 'every HSM'): boolean {
+    return this.stretches.some((one) => isHole(one) && this.blinds(one, from, to, whose));
+  }
+
+  /** Whether events of a time have expired unseen, for a sentence that says so. No claim may rest on this. */
+  hasLapse(from: number, to: number): boolean {
+    return this.causedBy('lapse').some((one) => this.blinds(one, from, to, 'every HSM'));
   }
 
   /** The stretches of one cause, for the finding or the sentence that explains it. No claim may rest on this. */
@@ -129,6 +136,10 @@ export class BlindStretches {
       to >= record.lastUsecs ? Infinity : to,
     );
   }
+}
+
+function isHole({ cause }: BlindStretch): boolean {
+  return cause === 'unread' || cause === 'lapse';
 }
 
 function isOfHsm({ hsm, cause }: BlindStretch, name: string): boolean {

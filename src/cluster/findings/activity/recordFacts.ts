@@ -295,10 +295,11 @@ export class RecordFacts {
     return found;
   }
 
-  /** Whether an inclusive time range has a gap or a lapse, so that an event which it does not show may be lost. */
+  /** Whether an inclusive time range has a gap or a hole, so that an event which it does not show may be lost. */
   lacksEvents(fromUsecs: number, toUsecs: number, hsm?: string): boolean {
     const hasGap = this.gapsBetween(fromUsecs, toUsecs, hsm).length > 0;
-    return hasGap || this.blind.hasLapse(fromUsecs, toUsecs, hsm);
+    const whose = hsm === undefined ? 'every HSM' : [{ name: hsm }];
+    return hasGap || this.blind.hasHole(fromUsecs, toUsecs, whose);
   }
 
   /** Whether an inclusive time range has neither a gap nor a blind stretch, so that the lack of an event proves something. */

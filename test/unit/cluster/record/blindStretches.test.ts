@@ -51,6 +51,14 @@ describe('the blind stretches of a log', () => {
     assert.equal(blind.provenSinceUsecs(hourUsecs(9)), hourUsecs(4));
   });
 
+  it('are holes only where events are known to be left out', () => {
+    const hasHole = (cause: BlindCause, hsm = a) =>
+      blindOf([stretch(cause, 2, 4, a.name)]).hasHole(hourUsecs(3), hourUsecs(5), [hsm]);
+    assert.deepEqual([hasHole('unread'), hasHole('lapse')], [true, true]);
+    assert.deepEqual([hasHole('no-sequence'), hasHole('unread-file')], [false, false]);
+    assert.equal(hasHole('lapse', b), false);
+  });
+
   it('leave no HSM as a witness only while all are blind', () => {
     const blind = blindOf([
       stretch('no-sequence', 1, 4, a.name),
