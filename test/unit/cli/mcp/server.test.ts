@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { createInterface } from 'node:readline';
 import { PassThrough } from 'node:stream';
@@ -13,6 +13,7 @@ import { cliCommands } from '../../../../src/cli/commands';
 import { serveMcp } from '../../../../src/cli/mcp/server';
 import { unprintable } from '../../../../src/log/text/printable';
 import { type Clock, systemClock } from '../../../../src/sources/clock';
+import { cacheFolder } from '../../../../src/sources/files/pathNames';
 import { startProxy } from '../../../endpoint/proxy';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { auditLog, auditText, loginOf } from '../../../extension/auditTexts';
@@ -25,6 +26,7 @@ import {
   type TemporaryFolder,
   temporaryVariable,
 } from '../../../host/temporaryFolder';
+import { projectRoot } from '../../../host/projectPaths';
 import { skipOnWindows } from '../../../host/skips';
 import { type AwsFiles, makeAwsFiles } from '../../sources/cloudwatch/awsFiles';
 import { runCommand, runOnDisk } from '../fakeIo';
@@ -304,6 +306,15 @@ describe('the MCP server', () => {
     const { covers, untrusted } = await assistant.page('events', { where: 'is:unknown' });
     assert.deepEqual([covers?.events, covers?.missingEvents, covers?.isFullyRead], [3, '2', false]);
     assert.match(untrusted.notes.join('\n'), /No event matches[^]*gone\.log[^]*earlier events/);
+  });
+
+  it('does not report a cache as fully read if events expired before it had them', async () => {
+    const folder = folderWith({});
+    const released = path.join(projectRoot, 'test/fixtures/released/cache-0.15.2');
+    cpSync(released, path.join(folder, cacheFolder), { recursive: true });
+    const { covers, untrusted } = await (await start([folder])).page('events');
+    assert.equal(covers?.isFullyRead, false);
+    assert.match(untrusted.notes.join('\n'), /expired before they were cached/);
   });
 
   it('does not report logs as fully read if an event has no readable response', async () => {
