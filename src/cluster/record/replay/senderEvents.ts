@@ -46,7 +46,8 @@ export class SenderEvents {
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
     const user = changesLogin ? event.fields.user : undefined;
-    this.tables.layout.read(command, user, connection, event.timeUsecs);
+    const isNumbered = !Number.isNaN(event.fields.sequence);
+    this.tables.layout.read(command, user, connection, event.timeUsecs, isNumbered);
     if (changesLogin) this.onConnection(event, connection);
     else if (facts.isExecutedOnce) connection.workingLogin = connection.last;
     if (this.followsSessions) this.onSession(event, connection);

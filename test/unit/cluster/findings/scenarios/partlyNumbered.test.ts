@@ -125,6 +125,22 @@ describe('a log of which only a part has sequence numbers', () => {
     assert.match(findingsOf('events-missing', audit({ a: pasted }))[0]!.sentence, /^2 events/);
   });
 
+  it("keeps the senders of the log beside a query's result that reaches further back", () => {
+    const exports = times(5, (day) => `${(day + 5) * daySeconds + 60} a ${day + 14}.1 WRAP_KEY 7`);
+    const a: Split = (all) => [
+      all.slice(-3),
+      all.filter((one) => one.includes('CN_WRAP_KEY')).map(bare),
+    ];
+    const verdict = audit({ a }, exports);
+    assert.ok(!rulesOf(verdict).includes('assumption-fails'));
+    assert.match(
+      findingsOf('key-exported', verdict)
+        .map(({ sentence }) => sentence)
+        .join(),
+      /bob/,
+    );
+  });
+
   it('is blind only on that HSM, and from its last number on', () => {
     const a: Split = (all) => [[...all.slice(0, 9), ...all.slice(9).map(bare)]];
     const verdict = audit({ a });
