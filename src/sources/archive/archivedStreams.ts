@@ -260,7 +260,12 @@ export class ArchivedStreams {
     }
     // A stream that is named but not listed has no folder.
     for (const target of targets.filter(({ stream }) => 'kind' in stream))
-      await recordLapses(this.directory.files, target, { ...expiry, expiredBefore });
+      await recordLapses(this.directory.files, target, {
+        ...expiry,
+        expiredBefore,
+        source,
+        signal,
+      });
   }
 
   /**

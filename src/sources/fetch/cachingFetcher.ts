@@ -162,7 +162,7 @@ export class CachingFetcher {
       const firstKept = target.cache
         .listSegments()
         .reduce((least, { readAtMs }) => Math.min(least, Math.floor(readAtMs)), Infinity);
-      return recordLapses(disk.files, target, { firstKept, expiredBefore });
+      return recordLapses(disk.files, target, { firstKept, expiredBefore, source, signal });
     });
   }
 

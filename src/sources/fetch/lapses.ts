@@ -3,6 +3,8 @@
  * removed. It is recorded before the stream is fetched, because afterwards the time looks like any other without events.
  */
 import * as path from 'node:path';
+import { HumanError } from '../humanError';
+import { type LogSource, readFirstPage } from '../model/logSource';
 import { isEndMarker, rebootCounterOf, sequenceOf } from '../model/storedEvents';
 import type { KnownStream, StoredEvent } from '../model/logGroup';
 import { type CacheFiles, createMarker, mapFiles } from '../cache/cacheFiles';
@@ -27,6 +29,15 @@ interface CachedStream {
   readonly labelledLapses?: readonly MsRange[];
 }
 
+/** A reading that is about to begin. See `Expiry` for the two times. */
+interface Reading {
+  readonly firstKept: number;
+  readonly expiredBefore: number;
+  /** Undefined for a deleted stream. */
+  readonly source?: LogSource;
+  readonly signal?: AbortSignal | undefined;
+}
+
 const markerName = /^lapse-(\d{1,15})-(\d{1,15})$/;
 /** 0.6.0 named its marker after the last event before the lapse. */
 const formerMarkerName = /^expired-(\d+)$/;
@@ -42,12 +53,13 @@ export function lastReadingMs(archived: CachedStream): number {
   return findUnreadTimes(archived).at(-1)?.from ?? 0;
 }
 
-/** Marks the unread times of a stream that have expired. See `Expiry` for the two times. */
+/** Marks the unread times of a stream that have expired. */
 export async function recordLapses(
   files: CacheFiles,
   archived: CachedStream,
-  { firstKept, expiredBefore }: { readonly firstKept: number; readonly expiredBefore: number },
+  reading: Reading,
 ): Promise<void> {
+  const { firstKept, expiredBefore } = reading;
   const { cache, stream } = archived;
   // If a failed first run is repeated at once, the log only begins a little later.
   const start = Math.max(firstKept + settleMs, stream.creationTime ?? 0);
@@ -58,8 +70,28 @@ export async function recordLapses(
     if (from >= to) continue;
     const known = parseMarkers(await files.list(cache.folder)).filter((one) => one.from === from);
     if (known.some((one) => one.to >= to)) continue;
+    if (known.length === 0 && (await keepsEventBefore(stream, from, reading))) return;
     await createMarker(files, cache.folder, formatMarker({ from, to }));
     for (const one of known) await files.remove(path.join(cache.folder, formatMarker(one)));
+  }
+}
+
+/**
+ * Whether the service still returns an event from before a time. It deletes the oldest first, so it then has all later
+ * ones, whatever the retention says. False if it cannot be asked.
+ */
+async function keepsEventBefore(
+  stream: KnownStream,
+  timeMs: number,
+  { source, signal }: Reading,
+): Promise<boolean> {
+  if (source === undefined) return false;
+  const options = { direction: 'newer', range: { from: 0, to: timeMs }, pageEvents: 1 } as const;
+  try {
+    return (await readFirstPage(source, stream, signal, options)).length > 0;
+  } catch (error) {
+    if (error instanceof HumanError) return false;
+    throw error;
   }
 }
 

@@ -23,18 +23,20 @@ describe('visits to a cluster that keeps its events for 14 days', () => {
   let nowMs: number;
   let logged: Record<string, readonly StoredEvent[]>;
   let isRetentionDenied: boolean;
+  let keptDays: number;
   let scratch: ScratchCache;
   const clock = { ...systemClock, nowMs: () => nowMs };
 
   beforeEach(async () => {
     [nowMs, logged, isRetentionDenied] = [dayToMs(0), { [a]: life(-13, 30) }, false];
+    keptDays = 14;
     scratch = await scratchCache(clock);
   });
   afterEach(() => scratch.remove());
 
   const pastEvents = (name: string) => logged[name]!.filter(({ timestamp }) => timestamp < nowMs);
   const keptEvents = (name: string) =>
-    pastEvents(name).filter(({ timestamp }) => timestamp >= nowMs - 14 * dayMs);
+    pastEvents(name).filter(({ timestamp }) => timestamp >= nowMs - keptDays * dayMs);
 
   function listStream(name: string): LogStream {
     const lastMs = pastEvents(name).at(-1)!.timestamp;
@@ -123,6 +125,13 @@ describe('visits to a cluster that keeps its events for 14 days', () => {
     await openRaw(0, a);
     await openRaw(10, a);
     assert.deepEqual(await explore(20), []);
+  });
+
+  it('report none while CloudWatch still has older events, so that a gap stays missing events', async () => {
+    logged[a] = life(-13, 30).toSpliced(52, 4);
+    await explore(0);
+    keptDays = 365;
+    assert.match((await explore(20)).join(), /^4 events are missing [^.]*\.$/);
   });
 
   it('keep reporting a gap that was seen in time as missing events', async () => {
