@@ -8,7 +8,10 @@ import {
 } from '../../cluster/checkpoints/checkpoint';
 import { isChangedOrMissing } from '../../cluster/checkpoints/checkpointTest';
 import { compareBoots, type ComparisonOptions } from '../../cluster/checkpoints/comparison';
+import { DayEvents } from '../../cluster/checkpoints/dayEvents';
+import type { BootDays } from '../../cluster/checkpoints/eventsByBoot';
 import type { ComparedRange } from '../../cluster/checkpoints/ranges';
+import { groupBy } from '../../log/collections/maps';
 import type { Steps } from '../../log/collections/slices';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import type { GroupedLogs } from './logGrouper';
@@ -47,10 +50,30 @@ export function* findLaterLosses(
   const named = boots.filter(({ hsm = '' }) => hsmIdIn(hsm) !== undefined);
   const sinceUsecs = Math.max(options.sinceUsecs ?? -Infinity, checkpointTimes(checkpoint).to);
   const ranges = yield* compareBoots(named, groupBoots, { ...options, sinceUsecs });
-  return ranges
-    .filter(({ verdict }) => verdict === 'missing')
-    .filter(({ differences }) => differences?.some(({ timeUsecs }) => timeUsecs < settledUsecs))
+  const lost = ranges.filter(
+    ({ verdict, differences: [first] = [] }) =>
+      verdict === 'missing' && first && first.timeUsecs < settledUsecs,
+  );
+  // A file may end in the middle of an event.
+  const cut = [...groupBy(lost, ({ boot }) => bootNameKey(boot)).values()]
+    .flatMap((own) => own.slice(-1))
+    .filter((range) => isStartOfEvent(range, groupBoots));
+  return lost
+    .filter((range) => !cut.includes(range))
     .map((range) => ({ ...range, isOfLocalCopy: true }));
+}
+
+/** Whether a range is one event, with whose text an event of these boots begins. */
+function isStartOfEvent(
+  { day, events, differences }: ComparedRange,
+  boots: readonly BootDays[],
+): boolean {
+  const start = differences?.[0]?.reference?.trimEnd();
+  if (events > 1 || start === undefined) return false;
+  return boots.some((boot) => {
+    const own = new DayEvents(boot.kind, day, [boot]);
+    return own.rows.some((row) => own.text(row).startsWith(start));
+  });
 }
 
 /** Adds the days on which a log group differs from a cache or files, unless the checkpoint has shown that already. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { logGroup } from '../../../fixtures/containers/storedEvents';
 import { until } from '../../../host/until';
 import { type Outcome, runOnDisk } from '../fakeIo';
@@ -207,6 +207,17 @@ describe('a log group of which two thirds have expired @slow', () => {
       const files = group.saveFiles(31);
       group.goTo(30);
       assertOutcome(await group.audit(files, '--until', '2026-03-28'), 0, /^Verified: all 162/m);
+    });
+
+    it('tells a file that ends within an event from an edit after the checkpoint', async () => {
+      const files = group.saveFiles(30);
+      const file = group.pathOf('files', `${first}.log`);
+      truncateSync(file, statSync(file).size - 20);
+      group.goTo(30);
+      assertOutcome(await group.audit(files, '--until', '2026-03-28'), 0, /^Verified: all 162/m);
+      group.edit(second, 29);
+      group.goTo(30);
+      assertOutcome(await group.audit(files), 1, /CloudWatch has lost 1 event of hsm-b+ /);
     });
 
     it('is unchanged if the retention was raised before the first checkpoint', async () => {
