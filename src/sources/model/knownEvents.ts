@@ -2,7 +2,8 @@ import type { StoredEvent } from './logGroup';
 
 /** Identifies a stored event within its stream, whose pages have no event ids. */
 export function eventKey({ timestamp, message }: StoredEvent): string {
-  return `${timestamp} ${message}`;
+  // A cache stores UTF-8, which has a replacement character for half of a surrogate pair.
+  return `${timestamp} ${message.replace(/\p{Surrogate}/gu, '\ufffd')}`;
 }
 
 /**

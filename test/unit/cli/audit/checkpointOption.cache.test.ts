@@ -84,6 +84,14 @@ describe('a log group of which two thirds have expired @slow', () => {
       assertOutcome(await audit(), 1, /CloudWatch and the local copy differ in 1 event of hsm-b+ /);
     });
 
+    it('does not take a text that UTF-8 cannot store for an edit', async () => {
+      const events = group.streams.get(second)!;
+      events[56] = { ...events[56]!, message: events[56]!.message.replace('signer', 'sig\ud800') };
+      await group.fillCache([...nights, 29, 30]);
+      const { stdout } = await runOnDisk(['decode', group.pathOf('cache'), '--format', 'ndjson']);
+      assert.equal(stdout.split('\n').length - 1, 180);
+    });
+
     it('is unchanged if another run fills the cache meanwhile', async () => {
       await group.fillCache(nights);
       const { faults, requests } = group.endpoint;
