@@ -5,7 +5,7 @@ import { fitNamedHsm, areOfOneHsmInSteps, minConsecutive } from './singleHsm';
 import type { EventTable } from '../../../log/table/eventTable';
 import { type EventRefs, logOf, noEvent, type RecordLog, rowOf } from '../recordLog';
 import { RowRuns } from './rowRuns';
-import { mergeByTime, orderByTime, printedUsecsOf, splitOffLoose } from './unnumberedOrder';
+import { mergeByTime, sortRowsByTime, printedUsecsOf, splitOffLoose } from './unnumberedOrder';
 import { BootReader } from './bootReader';
 
 /** The events of one boot of an HSM, in the order written. */
@@ -164,7 +164,7 @@ function* sortPartlyNumbered(
   boot.replaceRows(placed, logs);
   yield;
   const runs = yield* sortBootEvents(boot, logs);
-  const refs = [...orderByTime(loose, logs).toRefs()];
+  const refs = [...sortRowsByTime(loose, logs).toRefs()];
   return runs.map((run, at) => {
     const from = run.sinceUsecs ?? -Infinity;
     const to = runs[at + 1]?.sinceUsecs ?? Infinity;
@@ -180,7 +180,7 @@ function* sortBootEvents(
   logs: readonly RecordLog[],
 ): Steps<readonly BootEvents[]> {
   const { hsm, rebootCounter, isNamed, originalLog, closesSessions } = boot;
-  const rows = boot.hasNumber ? boot.rows : orderByTime(boot.rows, logs);
+  const rows = boot.hasNumber ? boot.rows : sortRowsByTime(boot.rows, logs);
   if (boot.isAscending) {
     const isOneHsm = yield* isOfOneHsm(boot, rows, logs);
     return [{ hsm, rebootCounter, isOneHsm, isNamed, originalLog, closesSessions, rows }];

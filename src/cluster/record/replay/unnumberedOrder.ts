@@ -12,7 +12,7 @@ import {
 import { RowRuns } from './rowRuns';
 
 /** Orders events by time. Those of equal times are in the order of their file, and of their files' times. */
-export function orderByTime(rows: RowRuns, logs: readonly RecordLog[]): RowRuns {
+export function sortRowsByTime(rows: RowRuns, logs: readonly RecordLog[]): RowRuns {
   const timeAt = (events: readonly TimedEvent[], at: number): number =>
     events.at(at)?.timeUsecs ?? 0;
   const events = rows
