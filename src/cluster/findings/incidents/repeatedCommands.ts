@@ -36,8 +36,9 @@ export function listRepeatedCommands(
   const endUsecs = Math.min(throughUsecs, (lastUsecs ?? Infinity) + msToUsecs(1));
   const seen = rows.filter(({ timeUsecs }) => timeUsecs < endUsecs);
   if (seen.length === 0 || context.isRegular(itemTimesUsecs(seen))) return [];
-  const isFrequent =
-    lastUsecs !== undefined && context.facts.endUsecs - throughUsecs < frequentAuditUsecs;
+  // The last event of an idle cluster may be much older than the audit.
+  const ageUsecs = Math.min(context.facts.knownUntilUsecs, context.facts.toUsecs) - throughUsecs;
+  const isFrequent = lastUsecs !== undefined && ageUsecs < frequentAuditUsecs;
   return isFrequent && !isWorthRetelling(seen, rows) ? [] : rows.slice(seen.length);
 }
 
