@@ -64,7 +64,10 @@ describe('a raw stream whose cached events have expired', () => {
     world = await createWorld(stored, 30);
     await world.explore();
   });
-  afterEach(() => world.scratch.remove());
+  afterEach(async () => {
+    await world.waitForWrites();
+    await world.scratch.remove();
+  });
 
   it('leaves them in the cache when it opens empty', async () => {
     world.source.expire(Infinity);
