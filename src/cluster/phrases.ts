@@ -5,7 +5,7 @@ import { quoted } from '../log/text/printable';
 import { formatInteger } from '../log/text/quantities';
 import { daySeconds, hourSeconds, usecsToSeconds } from '../log/time/units';
 import { isHsmName } from '../log/syntax/hsmId';
-import type { BlindStretches } from './record/blindStretches';
+import type { BlindCause, BlindStretches } from './record/blindStretches';
 
 /** Quotes a name from a log if it could be mistaken for part of the sentence. */
 export function formatName(name: string): string {
@@ -32,15 +32,27 @@ export function formatUnnumbered(blind: BlindStretches): string | undefined {
   return l10n.t(sentence, formatHsmNames(names));
 }
 
-/** Says that an answer about an inclusive time range may lack events that have lapsed; undefined if none has. */
-export function formatLapseCaveat(
+const blindClauses: Readonly<Record<BlindCause, string>> = {
+  'no-sequence': 'Events without sequence numbers cannot show that something did not happen',
+  'unread-file': 'A file could not be read',
+  part: 'Only a part of the logs is loaded',
+  unread: 'Some of the time was not read',
+  unfetched: 'Some of the time was not fetched',
+  lapse: 'Some events expired before they were cached',
+};
+
+export function formatBlindCause(cause: BlindCause): string {
+  return l10n.t('{0}.', l10n.t(blindClauses[cause]));
+}
+
+/** Says why an answer about an inclusive time range may lack events; undefined if the log is not blind then. */
+export function formatBlindCaveat(
   blind: BlindStretches,
   fromUsecs: number,
   toUsecs: number,
 ): string | undefined {
-  return blind.hasLapse(fromUsecs, toUsecs)
-    ? l10n.t('Some events expired before they were cached, so this may be incomplete.')
-    : undefined;
+  const cause = blind.whyUnproven(fromUsecs, toUsecs);
+  return cause && l10n.t('{0}, so this may be incomplete.', l10n.t(blindClauses[cause]));
 }
 
 /** Names who sent a command, at the start of a sentence. */

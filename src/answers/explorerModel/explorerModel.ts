@@ -309,13 +309,9 @@ export class ExplorerModel {
   *computeVerdict(rules: RuleSet, set = this.logSet): Steps<Verdict | undefined> {
     const { safety } = this;
     if (set === undefined || set.refusal !== undefined) return undefined;
-    const cachedUntilMs = set.logs[0]?.cachedUntilMs;
-    const unreadFromUsecs = cachedUntilMs && msToUsecs(cachedUntilMs);
-    const { unread = [], hsmList } = this.facts.state;
-    const isPart = unreadFromUsecs === undefined && unread.length > 0;
+    const { hsmList } = this.facts.state;
     const isCurrent = findLogsEnd(this.facts) === 'now';
-    const options = { isPart, unread, unreadFromUsecs, isCurrent, safety, hsmList };
-    return yield* auditLogs(set, rules, options);
+    return yield* auditLogs(set, rules, { isCurrent, safety, hsmList });
   }
 
   /** Applies new facts, clears the caches and repeats the search. */

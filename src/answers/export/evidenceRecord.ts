@@ -46,9 +46,9 @@ export function assessCompleteness(
     return logs.includes(logOf(gap.before)) && !(isPart && isBefore === true);
   });
   const isComplete = complete && gaps.length === 0;
+  const isBlind = record?.blind.whyUnproven(-Infinity, Infinity, record.hsms) !== undefined;
   return {
-    complete:
-      isComplete === true && record?.blind.whyUnproven() !== undefined ? undefined : isComplete,
+    complete: isComplete === true && isBlind ? undefined : isComplete,
     ...(gaps.length > 0 && { gaps: gaps.map(gapFacts) }),
   };
 }

@@ -1,16 +1,15 @@
 /** Says what the folder of `--cache` lacks, in the same words with and without the service. */
 import * as l10n from '@vscode/l10n';
 import { formatSome } from '../../cluster/phrases';
-import type { ExpiredTime } from '../../cluster/record/recordLog';
 import { distinct } from '../../cluster/series';
 import { printable } from '../../log/text/printable';
 import { formatEventCount } from '../../log/text/quantities';
 import { isoTime } from '../../log/time/moments';
 import type { ArchiveReport, StreamDeletion } from '../../sources/archive/archiveReport';
 import type { Lapse } from '../../sources/fetch/lapses';
-import { intersectRanges, mergeRanges, toUsecsRange } from '../../sources/model/timeRange';
+import { intersectRanges, mergeRanges } from '../../sources/model/timeRange';
 import type { Note, NoteCode } from './note';
-import { type MsRange, msToUsecs, secondMs } from '../../log/time/units';
+import { secondMs } from '../../log/time/units';
 
 /** @param isOffline whether no attempt was made to fetch damaged events again */
 export function archiveNotes(report: ArchiveReport, isOffline = false): readonly Note[] {
@@ -105,30 +104,4 @@ export function formatStreams(names: readonly string[]): string {
     distinct(names).sort(),
     (name) => printable(name, 64) || l10n.t('an unnamed stream'),
   );
-}
-
-export function toExpiredTime({ stream: hsm, gap, lastSequence, ...range }: Lapse): ExpiredTime {
-  const inGapUsecs = gap && msToUsecs((gap.from + gap.to) / 2);
-  return { hsm, lastSequence, ...toUsecsRange(range), inGapUsecs, isLapse: true };
-}
-
-/** The times of which the log says nothing about an HSM. A deleted stream may have had more events than were cached. */
-export function findExpiredTimes(
-  { lapses, deleted }: ArchiveReport,
-  unfetched: readonly { readonly stream: string; readonly range: MsRange }[],
-): readonly ExpiredTime[] {
-  return [
-    // These fail the command already, and were not removed.
-    ...unfetched.map(({ stream: hsm, range }) => ({
-      hsm,
-      ...toUsecsRange(range),
-      inGapUsecs: msToUsecs((range.from + range.to) / 2),
-    })),
-    ...lapses.map(toExpiredTime),
-    ...deleted.map(({ stream: hsm, lastEventTime, seenAtMs }) => ({
-      hsm,
-      ...toUsecsRange({ from: lastEventTime, to: seenAtMs }),
-      isDeletion: true,
-    })),
-  ];
 }

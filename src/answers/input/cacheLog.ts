@@ -3,13 +3,12 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
-import { msToUsecs } from '../../log/time/units';
 import { OfflineArchive } from '../../sources/archive/offlineArchive';
-import { settleMs } from '../../sources/cache/streamCache';
-import { formatIsoRange } from '../../sources/model/timeRange';
-import { archiveNotes, findExpiredTimes, formatSecond, formatStreams } from './archiveNotes';
+import { endOfTimeMs, formatIsoRange } from '../../sources/model/timeRange';
+import { archiveNotes, formatSecond, formatStreams } from './archiveNotes';
 import { ClientLineSplitter } from './clientLineSplitter';
 import { toFetchedBatches } from './fetchedBatch';
+import { listLostTimes, toUnfetchedTime } from './leftOut';
 import type { LogFile } from './logFile';
 import type { Note } from './note';
 
@@ -27,14 +26,12 @@ export async function openCacheLogs(
     folder: archive.folder,
     id: existsSync(archive.folder) ? realpathSync(archive.folder) : archive.name,
     isSingleUse: true,
-    expired: () => [
-      ...findExpiredTimes(archive.report, archive.unfetched),
-      // A stream that was last read before the others has not fallen silent.
-      ...archive.filledUntil.map(({ stream, timeMs }) => ({
-        hsm: stream,
-        from: msToUsecs(timeMs),
-        to: Infinity,
-      })),
+    leftOut: () => [
+      ...listLostTimes(archive.report),
+      ...archive.unfetched.map(({ stream, range }) => toUnfetchedTime(stream, range)),
+      ...archive.outdated.map(({ stream, timeMs }) =>
+        toUnfetchedTime(stream, { from: timeMs, to: endOfTimeMs }),
+      ),
     ],
     notes: () => [...fillingNotes(archive), ...archiveNotes(archive.report, true)],
     async *batches() {
@@ -46,7 +43,7 @@ export async function openCacheLogs(
 }
 
 /** Says up to when the cache was filled, and what it lacks before that. */
-function fillingNotes({ name: file, filledUntil, unfetched, report }: OfflineArchive): Note[] {
+function fillingNotes({ name: file, filledUntilMs, outdated, unfetched }: OfflineArchive): Note[] {
   const notes = unfetched.map(({ stream, range }): Note => {
     const sentence = l10n.t(
       'the events of {0} from {1} were never fetched. Read the log group with --cache to add them.',
@@ -55,23 +52,19 @@ function fillingNotes({ name: file, filledUntil, unfetched, report }: OfflineArc
     );
     return { code: 'unread', file, sentence };
   });
-  const times = [
-    ...filledUntil.map(({ timeMs }) => timeMs),
-    ...report.deleted.map((one) => one.seenAtMs),
-  ];
-  const latest = times.reduce((one, other) => Math.max(one, other), 0);
-  if (latest === 0) return notes;
+  if (filledUntilMs === 0) return notes;
   const group = printable(basename(file), 64);
-  const behind = filledUntil.filter(({ timeMs }) => timeMs < latest - settleMs);
   const sentence =
-    behind.length === 0
-      ? l10n.t('The cache of {0} was filled up to {1}.', group, formatSecond(latest))
+    outdated.length === 0
+      ? l10n.t('The cache of {0} was filled up to {1}.', group, formatSecond(filledUntilMs))
       : l10n.t(
           'The cache of {0} was filled up to {1}, but for {2} only up to {3}.',
           group,
-          formatSecond(latest),
-          formatStreams(behind.map(({ stream }) => stream)),
-          formatSecond(behind.reduce((least, { timeMs }) => Math.min(least, timeMs), latest)),
+          formatSecond(filledUntilMs),
+          formatStreams(outdated.map(({ stream }) => stream)),
+          formatSecond(
+            outdated.reduce((least, { timeMs }) => Math.min(least, timeMs), filledUntilMs),
+          ),
         );
   return [{ code: 'skipped', file: undefined, sentence }, ...notes];
 }

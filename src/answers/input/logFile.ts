@@ -1,4 +1,4 @@
-import type { ExpiredTime } from '../../cluster/record/recordLog';
+import type { LeftOutTime } from '../../cluster/record/recordLog';
 import type { ListedHsm } from '../../log/client/links/hsmAddress';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { Batches } from './fileReader';
@@ -33,8 +33,8 @@ export interface LogFile {
   readonly isPartial?: boolean;
   /** For a log group: when its reading begins, Unix ms. */
   readonly readAtMs?: number;
-  /** For a cache that was read: what was gone before it could be fetched. */
-  readonly expired?: () => readonly ExpiredTime[];
+  /** For a log group or a cache that was read: the times whose events were not fetched. */
+  readonly leftOut?: () => readonly LeftOutTime[];
   /** See `NamedLog.emptyStreams`. */
   readonly emptyStreams?: () => NamedLog['emptyStreams'];
   /** For a log group that was read: asks AWS how well it keeps its events. */

@@ -29,11 +29,9 @@ export interface NamedLog {
   readonly isPart?: boolean;
   /** For a log that was fetched from AWS up to the present: when, Unix ms. */
   readonly readAtMs?: number | undefined;
-  /** For a cached stream that could not be updated: until when its whole cluster is cached, Unix ms. */
-  readonly cachedUntilMs?: number | undefined;
   /** For a stream that is fetched in parts: the times that it lacks. */
   readonly unread?: readonly UsecsRange[];
-  readonly expired?: RecordLog['expired'];
+  readonly leftOut?: RecordLog['leftOut'];
   readonly isExcerpt?: RecordLog['isExcerpt'];
   /** For a log group that was read without a failure: the streams that were read whole, and had nothing. */
   readonly emptyStreams?: readonly KnownStream[] | undefined;
@@ -122,6 +120,11 @@ export function isFromLogGroup({ arn, unread }: NamedLog): boolean {
   return (arn ?? unread) !== undefined;
 }
 
+/** Whether a log is known to hold only some of its HSM's time. */
+export function isPartOfLog({ isPart, missing }: NamedLog): boolean {
+  return isPart === true || missing !== undefined;
+}
+
 /** Adapts a log as input for a record. */
 export function toRecordLog(log: NamedLog, number: number): RecordLog {
   const [cluster = log.cluster] = log.clusters ?? [];
@@ -135,7 +138,9 @@ export function toRecordLog(log: NamedLog, number: number): RecordLog {
     nowUsecs: msToUsecs(Math.max(Date.now(), log.readAtMs ?? 0) + dayMs),
     formerOf: log.locationOf ? (row) => log.locationOf?.(row).former : log.log.formerOf,
     ...(log.isExcerpt && { isExcerpt: true }),
-    ...(log.expired && { expired: log.expired }),
+    ...(log.leftOut && { leftOut: log.leftOut }),
+    ...(isPartOfLog(log) && { isPart: true }),
+    ...(log.input !== undefined && log.input.unread.length > 0 && { isDamaged: true }),
   };
 }
 

@@ -64,7 +64,7 @@ export async function readLog(
       locationOf: read.parts?.finalLocationOf,
       emptyStreams: file.emptyStreams?.(),
       // A cache may be brought up to date only after its events were read.
-      expired: file.expired?.(),
+      leftOut: file.leftOut?.(),
       pages: pages.length > 0 ? pages : undefined,
     };
   if (read.isClient === true) return undefined;
@@ -75,7 +75,7 @@ export async function readLog(
 function createNamedLog(
   parts: PartJoiner,
   { context }: EventBatch,
-  { name: fileName, readAtMs, expired }: LogFile,
+  { name: fileName, readAtMs, leftOut }: LogFile,
   input: LogInput,
 ): NamedLog {
   const { log, clusters, locationOf } = parts;
@@ -89,7 +89,7 @@ function createNamedLog(
     clusters,
     input,
     readAtMs,
-    expired: expired?.(),
+    leftOut: leftOut?.(),
     isOnDisk: true,
     locationOf,
     pages: undefined,

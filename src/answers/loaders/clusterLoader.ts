@@ -402,7 +402,7 @@ export class ClusterLoader implements LogLoader {
   }
 
   private snapshot(progressText = this.progressMessage): LoadedLogs {
-    const { cachedUntilMs } = this.streams;
+    const { leftOut } = this.streams;
     const { indexed } = this.streams.logs;
     // The sample's times are fixed, so it has no time of reading to measure a silence against.
     const readAtMs =
@@ -413,9 +413,8 @@ export class ClusterLoader implements LogLoader {
     const logs = indexed.logs.map((log) => ({
       ...withListings(log, this.host.listings ?? []),
       readAtMs,
-      cachedUntilMs,
       emptyStreams,
-      expired: this.streams.lapses,
+      leftOut,
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;

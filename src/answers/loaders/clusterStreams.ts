@@ -1,4 +1,4 @@
-import type { ExpiredTime } from '../../cluster/record/recordLog';
+import type { LeftOutTime } from '../../cluster/record/recordLog';
 import type { Clock } from '../../sources/clock';
 import { sortStoredEvents } from '../../sources/model/storedEvents';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
@@ -19,6 +19,7 @@ import {
   intersectRanges,
   subtractRanges,
   toMsRange,
+  toUsecsRange,
 } from '../../sources/model/timeRange';
 import type { MsRange } from '../../log/time/units';
 import type { Search } from '../../log/search/search';
@@ -30,7 +31,7 @@ import {
   type StreamsRead,
 } from '../../sources/noLogs/expiry';
 import type { SearchExpiry } from '../explorerModel/explorerFacts';
-import { toExpiredTime } from '../input/archiveNotes';
+import { toLapsedTime } from '../input/leftOut';
 import {
   type StreamsRange,
   type StreamProgress,
@@ -57,12 +58,12 @@ export class ClusterStreams {
   readonly logs = new StreamIndexes();
   /** Cached streams that were deleted in CloudWatch before their events expired. They are left out. */
   deleted: readonly DeletedStream[] = [];
-  /** The times whose events expired between two visits. */
-  lapses: readonly ExpiredTime[] = [];
   /** Whether CloudWatch no longer has the oldest event. */
   hasExpired = false;
   /** Whether the events are from the cache, because the first fetch failed. */
   isFromCache = false;
+  /** The times whose events expired between two visits. */
+  private lapses: readonly LeftOutTime[] = [];
   /** Infinity if events never expire. Undefined unless it was needed, and AWS has answered. */
   private retentionDays: number | undefined;
   private isRetentionAsked = false;
@@ -75,6 +76,13 @@ export class ClusterStreams {
     const [first] = this.isFromCache ? this.unread() : [];
     // A hole before the oldest event leaves nothing that is complete.
     return first && first.from > (this.logs.oldest?.timeMs ?? Infinity) ? first.from : undefined;
+  }
+
+  /** What the logs lack. A cache that is complete up to a time counts as a whole log that ends there. */
+  get leftOut(): readonly LeftOutTime[] {
+    const cause = this.cachedUntilMs === undefined ? 'unread' : 'unfetched';
+    const unread = this.unread().map((range): LeftOutTime => ({ cause, ...toUsecsRange(range) }));
+    return [...unread, ...this.lapses];
   }
 
   get all(): readonly StreamProgress[] {
@@ -187,7 +195,7 @@ export class ClusterStreams {
     const lapses = await fetcher.findLapses(this.all.map(({ stream }) => stream));
     const isRead = (lapse: Lapse): boolean =>
       this.isFromCache || !this.unreadOf(lapse.stream).some((one) => intersectRanges(one, lapse));
-    this.lapses = lapses.filter(isRead).map(toExpiredTime);
+    this.lapses = lapses.filter(isRead).map(toLapsedTime);
   }
 
   /** @returns false if the part is too large for one step */

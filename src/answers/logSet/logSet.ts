@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { formatUnnumbered } from '../../cluster/phrases';
 import { restrictToCluster } from '../../cluster/record/names/keyStore';
-import { type BlindStretch, toUnreadStretches } from '../../cluster/record/blindStretches';
 import { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { ClusterRecords } from '../../cluster/record/clusterRecords';
 import type { RecordLog } from '../../cluster/record/recordLog';
@@ -11,7 +10,7 @@ import { atOnce, type Steps } from '../../log/collections/slices';
 import { EventTable } from '../../log/table/eventTable';
 import { printable } from '../../log/text/printable';
 import { HumanError } from '../../sources/humanError';
-import { toRecordLog, clustersOf, type NamedLog } from '../input/namedLog';
+import { toRecordLog, clustersOf, isPartOfLog, type NamedLog } from '../input/namedLog';
 import type { Note } from '../input/note';
 import {
   findRowsByLog,
@@ -25,7 +24,7 @@ import type { LogTimes } from '../../log/time/timeInput';
 import { findCopiedLogs, isUnnamed, type Overlap, findOverlap, withHsmNames } from './sameHsms';
 import type { ClusterNames } from '../../cluster/record/names/clusterNames';
 import { needsLabels, type Search } from '../../log/search/search';
-import { msToUsecs, type UsecsRange } from '../../log/time/units';
+import { msToUsecs } from '../../log/time/units';
 import { countHsms, explainHsmLimit, type HsmCounts } from './hsmLimits';
 import { withLabels } from './labelSearch';
 
@@ -57,20 +56,7 @@ export class LogSet {
 
   /** Whether the logs are known to hold only some of their time. */
   get isPart(): boolean {
-    return this.logs.some(({ isPart, missing }) => isPart === true || missing !== undefined);
-  }
-
-  /**
-   * The blind stretches of what was not read. The `blind` of the record has the others.
-   * @param unread the times that were not read, if the caller knows more of them than the logs do
-   */
-  listUnread(
-    unread: readonly UsecsRange[] = this.logs.flatMap((log) => log.unread ?? []),
-  ): readonly BlindStretch[] {
-    const stretches = toUnreadStretches(unread);
-    if (this.logs.some((log) => listUnreadReasons(log).length > 0))
-      stretches.push({ from: -Infinity, to: Infinity, cause: 'unread-file' });
-    return stretches;
+    return this.logs.some(isPartOfLog);
   }
 
   /** When the logs were fetched from AWS, Unix µs; undefined if any of them is a file. */
@@ -208,7 +194,7 @@ export class LogSet {
     if (refusal !== undefined) throw new HumanError(refusal);
     if (!this.logs.some(isUntimed)) return yield* this.replayInOrder();
     const logs = (yield* this.recordLogs()).map((log, number) =>
-      isUntimed(this.logs[number]) ? { ...log, table: new EventTable() } : log,
+      isUntimed(this.logs[number]) ? { ...log, table: new EventTable(), isDamaged: true } : log,
     );
     return (this.timed ??= yield* ClusterRecord.buildInSteps(
       logs,

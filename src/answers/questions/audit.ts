@@ -15,7 +15,6 @@ import type { Search } from '../../log/search/search';
 import { atOnce, type StepRunner, type Steps } from '../../log/collections/slices';
 import { RowKind } from '../../log/table/eventTable';
 import { createRawPart } from '../../log/table/logPart';
-import type { UsecsRange } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { EventBatch } from '../input/eventBatch';
 import { findStrayFaults } from '../input/eventTraces';
@@ -30,9 +29,7 @@ import { withLookedUpCalls } from './lookedUpCalls';
 import { findMaskingFaults } from './maskedValues';
 import { observeWithoutAws } from './unaskedRules';
 
-export interface AuditOptions extends Omit<VerdictScope, 'blind'> {
-  /** The times that were not read, or only searched. By default, those that the logs name. */
-  readonly unread?: readonly UsecsRange[] | undefined;
+export interface AuditOptions extends VerdictScope {
   /** Keeps only the findings that involve a matching event. The rules still see all events. */
   readonly where?: Search | undefined;
   /** The comparison of these logs with a checkpoint. */
@@ -60,33 +57,21 @@ export function* auditLogs(
   rules: RuleSet,
   options: AuditOptions = {},
 ): Steps<Verdict> {
-  const {
-    where,
-    isPart = false,
-    checkpoint,
-    safety,
-    listFailure,
-    unread,
-    observed = [],
-    ...period
-  } = options;
+  const { where, checkpoint, safety, listFailure, observed = [], ...period } = options;
   const record = withLookedUpCalls(yield* set.record(), safety);
   const times = { from: period.from ?? -Infinity, to: period.to ?? Infinity, log: record };
   const compared =
     checkpoint === undefined
       ? []
       : [observeCheckpointTest(checkpoint, createHash('sha256'), times)];
-  const isPartial = isPart || set.isPart;
   const safetyObserved =
-    safety === undefined ? [] : [observeLogSafety(safety, record, isPartial, period.from)];
+    safety === undefined ? [] : [observeLogSafety(safety, record, period.from)];
   const copied: readonly Fault[] = safety?.clusterCalls.mayBeCopy ? [{ kind: 'copied-group' }] : [];
   const caveats = [...new Set(set.logs.flatMap(({ input }) => input?.caveats ?? []))];
   const streams = describeGroupStreams(set, record, safety);
   const scope = {
     readAtUsecs: set.readAtUsecs,
     ...period,
-    blind: set.listUnread(unread),
-    isPart: isPartial,
     streams: streams && { ...streams, listFailure },
     faults: [...(yield* collectInputFaults(set)), ...copied],
     observed: [

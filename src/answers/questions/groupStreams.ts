@@ -38,11 +38,11 @@ export function describeGroupStreams(
 }
 
 /** The HSMs whose cached events are followed only by a time that expired unread, and the end of that time in Unix µs. */
-function findLapsedHsms({ hsms, logs }: ClusterRecord): ReadonlyMap<string, number> {
-  const lastUsecs = new Map(hsms.map((hsm) => [hsm.name, hsm.lastUsecs]));
-  const lapses = logs
-    .flatMap(({ expired = [] }) => expired)
-    .filter(({ hsm, to }) => to > (lastUsecs.get(hsm) ?? Infinity))
-    .sort((one, other) => one.to - other.to);
-  return new Map(lapses.map(({ hsm, to }) => [hsm, to]));
+function findLapsedHsms(record: ClusterRecord): ReadonlyMap<string, number> {
+  const ends = record.hsms.flatMap(({ name, lastUsecs }) => {
+    const unseen = [...record.blind.holesOf(name), ...record.listStreamDeletions(name)];
+    const endUsecs = Math.max(...unseen.map(({ to }) => to));
+    return endUsecs > lastUsecs ? [[name, endUsecs] as const] : [];
+  });
+  return new Map(ends);
 }

@@ -26,21 +26,19 @@ const minVerifiableDays = 30;
 /** The longest delay of delivery that counts as normal, in µs. AWS documents none. */
 const maxDelay = dayUsecs;
 
-/**
- * @param isPart whether the record may lack the first events of its HSMs
- * @param fromUsecs the start of the audited period, Unix µs
- */
+/** @param fromUsecs the start of the audited period, Unix µs */
 export function observeLogSafety(
   safety: GroupSafety,
   record: ClusterRecord,
-  isPart: boolean,
   fromUsecs = -Infinity,
 ): SourceCheck {
   const { settings, streams, deletions, retentionChanges, protectionChanges } = safety;
   const calls = [...deletions.value, ...retentionChanges.value, ...protectionChanges.value];
   const unlisted =
     settings.value === undefined ? l10n.t('The log group is not listed.') : undefined;
-  const unloaded = isPart ? l10n.t('It needs the first events of each stream.') : undefined;
+  const unloaded = record.blind.isPart
+    ? l10n.t('It needs the first events of each stream.')
+    : undefined;
   const tooOld =
     Math.max(fromUsecs, record.firstUsecs) < msToUsecs(safety.historyFromMs)
       ? l10n.t(
@@ -130,16 +128,12 @@ function* findWeakSettings({ logGroup: subject, settings }: GroupSafety): Iterab
 }
 
 /** Finds streams that are newer than their first printed time. CloudWatch's event times can be forged. */
-function* findLateStreams(
-  { streams }: GroupSafety,
-  { hsms, logs }: ClusterRecord,
-): Iterable<Observation> {
-  const deletions = logs.flatMap(({ expired = [] }) => expired.filter((one) => one.isDeletion));
+function* findLateStreams({ streams }: GroupSafety, record: ClusterRecord): Iterable<Observation> {
   for (const { name: hsm, creationTime = NaN } of streams.value) {
     // The cache has the events of an earlier stream of that name, whose deletion is judged by itself.
-    if (deletions.some((one) => one.hsm === hsm)) continue;
+    if (record.listStreamDeletions(hsm).length > 0) continue;
     const timeUsecs = msToUsecs(creationTime);
-    const first = hsms.find(({ name }) => name === hsm)?.firstUsecs ?? NaN;
+    const first = record.hsms.find(({ name }) => name === hsm)?.firstUsecs ?? NaN;
     if (!(timeUsecs - first > maxDelay)) continue;
     const headline = l10n.t(
       'The log stream {0} was created {1} after its first event',

@@ -36,8 +36,7 @@ export function* buildStateAnswer(
 ): Steps<StateAnswer> {
   const record = yield* set.record();
   const time = atUsecs ?? record.lastUsecs;
-  const facts = yield* RecordFacts.read(record, -Infinity, time + 1, set.isPart);
-  facts.blind = record.blind.with(set.listUnread());
+  const facts = yield* RecordFacts.read(record, -Infinity, time + 1);
   const state = yield* buildInventory(facts, buildNamedState(record, time));
   const version = state.listings.length === 0 ? 1 : 2;
   const all = buildInventoryTables(state);

@@ -70,7 +70,7 @@ async function copyStored(name: string, log: NamedLog, io: Io): Promise<RawSourc
 function copyStream(
   { name, cluster, arn }: StreamEvent['stream'] & Pick<Partial<LogStream>, 'arn'>,
   entries: readonly StreamEvent[],
-  { listings = [], expired }: NamedLog,
+  { listings = [], leftOut }: NamedLog,
 ): LogCopy {
   const events = entries.map(({ event }) => event);
   assertCopyable([countCharacters(events)]);
@@ -81,7 +81,7 @@ function copyStream(
     (one) => one && isoMicroseconds(msToUsecs(one.event.timestamp)),
   );
   return {
-    log: { log: AuditLog.of(text), name, cluster: cluster.name, arn, listings, expired },
+    log: { log: AuditLog.of(text), name, cluster: cluster.name, arn, listings, leftOut },
     raw: {
       address: `${logGroup}/${name}`,
       baseName: `${name}.hsmaudit`,

@@ -15,7 +15,8 @@ import { type LogSource, listAllStreams } from '../../sources/model/logSource';
 import type { KnownStream } from '../../sources/model/logGroup';
 import { allTime } from '../../sources/model/timeRange';
 import { type MsRange, usecsToMs } from '../../log/time/units';
-import { archiveNotes, findExpiredTimes } from '../../answers/input/archiveNotes';
+import { archiveNotes } from '../../answers/input/archiveNotes';
+import { listLostTimes, toUnfetchedTime } from '../../answers/input/leftOut';
 import { type Note, noteText } from '../../answers/input/note';
 import {
   type ExpiringLog,
@@ -94,13 +95,10 @@ export function openGroupLog(
     get readAtMs() {
       return begun + (source?.clockAhead ?? 0);
     },
-    expired: () =>
-      fetched !== undefined && 'report' in fetched
-        ? findExpiredTimes(
-            fetched.report,
-            fetched.unread.map(({ stream, range }) => ({ stream: stream.name, range })),
-          )
-        : [],
+    leftOut: () => [
+      ...(fetched !== undefined && 'report' in fetched ? listLostTimes(fetched.report) : []),
+      ...(fetched?.unread ?? []).map(({ stream, range }) => toUnfetchedTime(stream.name, range)),
+    ],
     emptyStreams: () => emptyStreams,
     notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
     hsms: async () => source && fetchClusterHsms(source, parseGroupOperand(name)),

@@ -93,7 +93,7 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
   ];
   const isCounted =
     record?.isMixed === false &&
-    record.blind.whyUnproven() !== 'no-sequence' &&
+    record.blind.whyUncounted(-Infinity, Infinity, record.hsms) === undefined &&
     Number.isFinite(times.lastUsecs);
   const iso = (usecs: number): string | null =>
     (Number.isFinite(usecs) ? isoMicroseconds(usecs) : undefined) ?? null;
@@ -110,7 +110,7 @@ function* coverageOf(snapshot: LogSnapshot): Steps<Omit<ToolAnswer, 'lists'>> {
       missingEvents: isCounted ? String(countMissingEvents(record.gaps)) : null,
       isFullyRead:
         faults.length === 0 &&
-        record?.blind.holes.isEmpty !== false &&
+        record?.blind.whyUnproven() === undefined &&
         all.every((one) => !noteKinds[one.code].exitCode && !faultOfNote(one)),
       readAt: new Date(timeMs).toISOString(),
     },

@@ -29,7 +29,7 @@ import {
   renderRecordTables,
 } from '../terminal/moments';
 import { readCluster, recordOptions, clusterOperands, validateReading } from '../input/readCluster';
-import { formatLapseCaveat, joinSentences } from '../../cluster/phrases';
+import { formatBlindCaveat, joinSentences } from '../../cluster/phrases';
 import { buildEventHistory } from '../../answers/explorerModel/eventHistory';
 import { readRulesFile, rulesOption } from '../options/rulesOption';
 import { runWithStatus } from '../terminal/progress';
@@ -127,7 +127,7 @@ export const lifeCommand: CliCommand = {
       const span = joinSentences(
         logSpanMessage(record, (usecs) => time(usecs, isLocal)),
         gaps.rows.some(({ after }) => after === null) && l10n.t('Earlier events are not in it.'),
-        formatLapseCaveat(record.blind, period?.from ?? -Infinity, period?.to ?? Infinity),
+        formatBlindCaveat(record.blind, period?.from ?? -Infinity, period?.to ?? Infinity),
       );
       if (Number.isFinite(record.firstUsecs)) parts.push(`${wrapParagraph(io, span)}\n`);
       await io.write(parts.join('\n'));

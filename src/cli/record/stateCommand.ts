@@ -14,7 +14,7 @@ import {
   formatTablesJson,
 } from '../../cluster/report/recordTable';
 import { buildChangeTables, buildStateTables } from '../../cluster/report/stateTables';
-import { formatLapseCaveat, joinSentences } from '../../cluster/phrases';
+import { formatBlindCaveat, joinSentences } from '../../cluster/phrases';
 import { formatChangeCount, formatStateHeader } from '../../cluster/report/stateText';
 import {
   stringValue,
@@ -220,7 +220,7 @@ function buildChanges(request: StateRequest, from: number, to: number, after = f
   const tables =
     search === undefined ? all : new RecordMatches(set, record, search).filterTables(all);
   const period = l10n.t('From {0} to {1}', formatSecond(from, isLocal), formatSecond(to, isLocal));
-  const count = joinSentences(formatChangeCount(tables), formatLapseCaveat(record.blind, from, to));
+  const count = joinSentences(formatChangeCount(tables), formatBlindCaveat(record.blind, from, to));
   const head = wrapEachLine(io, `${period}: ${count}\n`);
   return {
     firstInJson: { v: all === plain ? 1 : 2, from: formatMoment(from), to: formatMoment(to) },

@@ -44,16 +44,15 @@ export function* buildVerdict(
   given: RuleSet,
   scope: VerdictScope = {},
 ): Steps<Verdict> {
-  const { from = -Infinity, to = Infinity, isPart = false, unreadFromUsecs = Infinity } = scope;
-  const readAtUsecs = scope.unreadFromUsecs ?? scope.readAtUsecs;
+  const { from = -Infinity, to = Infinity } = scope;
+  const { isPart, unreadFromUsecs } = record.blind;
+  const readAtUsecs = unreadFromUsecs < Infinity ? unreadFromUsecs : scope.readAtUsecs;
   const { deliveryDelay } = resolveThresholds(given);
   const delivery =
     readAtUsecs && !isPart
       ? estimateDelivery(record, readAtUsecs, deliveryDelay, unreadFromUsecs)
       : undefined;
-  const facts = yield* RecordFacts.read(record, from, to, isPart, delivery);
-  facts.unreadFromUsecs = unreadFromUsecs;
-  facts.blind = record.blind.with(scope.blind ?? []);
+  const facts = yield* RecordFacts.read(record, from, to, delivery);
   // Beside files, only the list of its streams says when a log group was read.
   const fetchedUsecs = readAtUsecs ?? scope.streams?.readAtUsecs ?? -Infinity;
   facts.knownUntilUsecs = Math.max(record.lastUsecs, fetchedUsecs);

@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../log/collections/maps';
 import { formatInteger } from '../../log/text/quantities';
-import type { BlindStretch } from '../record/blindStretches';
 import type { EventRef } from '../record/recordLog';
 import type { AuditContext } from './activity/auditContext';
 import type { Fault, FaultKind } from './activity/faults';
@@ -27,19 +26,10 @@ export interface VerdictScope {
   /** The audited period [from, to), Unix µs. Unbounded by default. */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
-  /** True if only some of the cluster's logs, or only some of their time, were loaded. */
-  readonly isPart?: boolean | undefined;
-  /** What was not read, or only searched. The record knows its other blind stretches. */
-  readonly blind?: readonly BlindStretch[] | undefined;
   /** The faults that were found while reading the input. */
   readonly faults?: readonly Fault[] | undefined;
   /** For a log group: when it was read, Unix µs. Silences are measured up to then. */
   readonly readAtUsecs?: number | undefined;
-  /**
-   * For logs that are complete only up to a time, Unix µs. It replaces `readAtUsecs`. Later events are audited
-   * too, but nothing is concluded from their absence.
-   */
-  readonly unreadFromUsecs?: number | undefined;
   /** Whether the logs reach up to the present. By default, only those with a `readAtUsecs` do. */
   readonly isCurrent?: boolean | undefined;
   /** Tells an HSM that no longer exists from one that is silent. */

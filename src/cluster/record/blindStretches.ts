@@ -8,15 +8,28 @@ import { copyDelayUsecs } from './tables/copies';
 import type { Hsm, HsmGap } from './tables/hsms';
 
 /**
- * The causes, in the order in which they are named if several apply.
- * - `no-sequence`: the events have no sequence numbers, so nothing would show that some are missing
- * - `unread-file`: a file could not be read in full, and may be the log of another HSM
- * - `unread`: the time was not read, or only searched
- * - `lapse`: its events expired before a cache had fetched them
+ * The causes, in the order in which they are named if several apply, and what each says about the events that it hides.
+ * - `unknown`: there may be none. Nothing would show it.
+ * - `gone`: its time is left out for good
+ * - `elsewhere`: they may be of any time, but not of an HSM whose sequence numbers go on
+ * - `readable`: its time is left out, and can still be read
  */
-const causes = ['no-sequence', 'unread-file', 'unread', 'lapse'] as const;
+const causes = {
+  /** The events have no sequence numbers. */
+  'no-sequence': 'unknown',
+  /** The events expired before a cache had fetched them. */
+  lapse: 'gone',
+  /** A file could not be read in full, and may be the log of another HSM. */
+  'unread-file': 'elsewhere',
+  /** A log is an excerpt, or only the newest events of its stream. */
+  part: 'elsewhere',
+  /** The explorer has not read the time, or has only searched it. */
+  unread: 'readable',
+  /** A fetch failed, or a cache was not brought up to date. */
+  unfetched: 'readable',
+} as const;
 
-export type BlindCause = (typeof causes)[number];
+export type BlindCause = keyof typeof causes;
 
 /** A time in which the log cannot show that something did not happen. */
 export interface BlindStretch extends UsecsRange {
@@ -47,29 +60,55 @@ interface ReplayedHsms {
 export class BlindStretches {
   /** The times whose events are known to be left out, for totals, rates and pauses. */
   readonly holes: UnreadTimes;
-  /** Those of them that can still be read. A gap there need not be missing events. */
+  /** Those of them that can still be read. */
   readonly unloaded: UnreadTimes;
+  /** Whether only some of the logs, or only some of their time, were loaded. What is routine is then unknown. */
+  readonly isPart: boolean;
+  /**
+   * When the whole cluster was first left unfetched; Infinity if it never was. Later events are audited too, but
+   * nothing is concluded from their absence.
+   */
+  readonly unreadFromUsecs: number;
   private readonly stretches: readonly BlindStretch[];
+  private readonly readable: readonly BlindStretch[];
   private witnessed: UnreadTimes | undefined;
 
   constructor(
     private readonly record: ReplayedHsms,
     stretches: readonly BlindStretch[],
   ) {
-    this.stretches = causes.flatMap((cause) => stretches.filter((one) => one.cause === cause));
-    const unread = this.causedBy('unread');
-    this.unloaded = new UnreadTimes(unread);
-    this.holes = new UnreadTimes(this.stretches.filter(isHole), unread.length > 0);
-  }
-
-  /** This list and further stretches. */
-  with(more: readonly BlindStretch[]): BlindStretches {
-    return new BlindStretches(this.record, [...this.stretches, ...more]);
+    this.stretches = Object.keys(causes).flatMap((cause) =>
+      stretches.filter((one) => one.cause === cause),
+    );
+    this.readable = this.stretches.filter(({ cause }) => causes[cause] === 'readable');
+    this.unloaded = new UnreadTimes(this.readable);
+    this.holes = new UnreadTimes(this.stretches.filter(isHole), this.readable.length > 0);
+    this.isPart = stretches.some(({ cause }) => cause === 'part' || cause === 'unread');
+    this.unreadFromUsecs = this.causedBy('unfetched').reduce(
+      (first, { hsm, from }) => (hsm === undefined ? Math.min(first, from) : first),
+      Infinity,
+    );
   }
 
   /** Why the log cannot prove that something did not happen in a time; undefined if only a gap could hide it. */
   whyUnproven(from = -Infinity, to = Infinity, whose: Whose = 'every HSM'): BlindCause | undefined {
     return this.stretches.find((one) => this.blinds(one, from, to, whose))?.cause;
+  }
+
+  /** Like `whyUnproven`, for a count of missing events. A stretch does not hinder that if its gap has counted them. */
+  whyUncounted(
+    from = -Infinity,
+    to = Infinity,
+    whose: Whose = 'every HSM',
+  ): BlindCause | undefined {
+    return this.stretches.find(
+      (one) => one.gap?.after === undefined && this.blinds(one, from, to, whose),
+    )?.cause;
+  }
+
+  /** Whether the events of a gap may only not have been read yet. */
+  mayBeUnread({ hsm, from, to }: HsmGap): boolean {
+    return this.readable.some((one) => this.blinds(one, from, to, [{ name: hsm }]));
   }
 
   /** The earliest moment from which `whyUnproven` has no cause up to a time. It is later than a time that is blind itself. */
@@ -78,6 +117,11 @@ export class BlindStretches {
       (since, one) => (one.to > since && this.blinds(one, -Infinity, time, whose) ? one.to : since),
       -Infinity,
     );
+  }
+
+  /** The `holes` that concern one HSM alone. */
+  holesOf(hsm: string): readonly UsecsRange[] {
+    return this.stretches.filter((one) => isHole(one) && one.hsm === hsm);
   }
 
   /** The parts of `holes` in which no HSM has an unbroken log, for what every HSM logs. */
@@ -95,11 +139,6 @@ export class BlindStretches {
     return this.stretches.some((one) => isHole(one) && this.blinds(one, from, to, whose));
   }
 
-  /** Whether events of a time have expired unseen, for a sentence that says so. No claim may rest on this. */
-  hasLapse(from: number, to: number): boolean {
-    return this.causedBy('lapse').some((one) => this.blinds(one, from, to, 'every HSM'));
-  }
-
   /** The stretches of one cause, for the finding or the sentence that explains it. No claim may rest on this. */
   causedBy(cause: BlindCause): readonly BlindStretch[] {
     return this.stretches.filter((one) => one.cause === cause);
@@ -109,7 +148,7 @@ export class BlindStretches {
     if (stretch.from > to || stretch.to <= from) return false;
     if (whose === 'every HSM') return true;
     if (whose !== 'any HSM') return whose.some(({ name }) => isOfHsm(stretch, name));
-    if (stretch.cause === 'unread-file') return false;
+    if (causes[stretch.cause] === 'elsewhere') return false;
     return (
       this.findUnwitnessed(Math.max(from, stretch.from), Math.min(to + 1, stretch.to)).length > 0
     );
@@ -139,16 +178,11 @@ export class BlindStretches {
 }
 
 function isHole({ cause }: BlindStretch): boolean {
-  return cause === 'unread' || cause === 'lapse';
+  return causes[cause] === 'readable' || causes[cause] === 'gone';
 }
 
 function isOfHsm({ hsm, cause }: BlindStretch, name: string): boolean {
-  return hsm === undefined ? cause !== 'unread-file' : hsm === name;
-}
-
-/** @param times those that were not read, or only searched */
-export function toUnreadStretches(times: readonly UsecsRange[]): BlindStretch[] {
-  return times.map(({ from, to }) => ({ from, to, cause: 'unread' }));
+  return hsm === undefined ? causes[cause] !== 'elsewhere' : hsm === name;
 }
 
 /** The times in which the events of an HSM have no sequence numbers. */

@@ -3,7 +3,7 @@ import { hsmIdIn } from '../../log/syntax/hsmId';
 import { FormerNames } from '../../log/search/formerNames';
 import type { NamedListing } from '../../log/listings/listing';
 import { BlindStretches, findUnnumberedStretches } from './blindStretches';
-import { findLapseStretches } from './lapses';
+import { findLeftOutStretches, listLeftOutTimes } from './leftOutTimes';
 import { ClusterNames } from './names/clusterNames';
 import {
   findSender,
@@ -22,7 +22,15 @@ import type { HsmLogin } from './tables/loginColumns';
 import { LoginList } from './tables/loginList';
 import { none } from './tables/columns';
 import type { Change } from './tables/presence';
-import { logOf, toEventRef, rowOf, type EventRef, type RecordLog } from './recordLog';
+import {
+  logOf,
+  toEventRef,
+  rowOf,
+  type EventRef,
+  type LeftOutTime,
+  type RecordLog,
+} from './recordLog';
+import type { UsecsRange } from '../../log/time/units';
 import { Replay, type ReplayScope } from './replay/replay';
 import { EventReader } from './replay/eventReader';
 import { BootReader } from './replay/bootReader';
@@ -62,6 +70,7 @@ export class ClusterRecord {
   readonly lastUsecs: number = -Infinity;
   private cachedNames: ClusterNames | undefined;
   private cachedBlind: BlindStretches | undefined;
+  private deletions: readonly LeftOutTime[] | undefined;
   private cachedHiddenNames: HiddenNames | undefined;
 
   /**
@@ -148,12 +157,20 @@ export class ClusterRecord {
     return this.replay.isMixed;
   }
 
-  /** Where the events are blind, or expired unseen. `RecordFacts.blind` adds what was not read. */
+  /** Where the logs are blind. Ask it before claiming an absence, a total or a rate. */
   get blind(): BlindStretches {
     return (this.cachedBlind ??= new BlindStretches(this, [
       ...this.hsms.flatMap(findUnnumberedStretches),
-      ...findLapseStretches(this.logs, this.hsms, this.gaps),
+      ...findLeftOutStretches(this.logs, this.hsms, this.gaps),
     ]));
+  }
+
+  /** For each deleted stream of an HSM: the time from its last cached event until the deletion was seen. */
+  listStreamDeletions(hsm: string): readonly UsecsRange[] {
+    this.deletions ??= listLeftOutTimes(this.logs).filter(
+      ({ cause }) => cause === 'deleted-stream',
+    );
+    return this.deletions.filter((one) => one.hsm === hsm);
   }
 
   /** Whether an HSM is only guessed from the events of one file. It may be of another cluster. */

@@ -29,7 +29,12 @@ export interface RecordLog {
   readonly formerOf?: FormerReadings | undefined;
   /** The present, with a day to spare for clocks that differ. Unix µs. */
   readonly nowUsecs?: number;
-  readonly expired?: readonly ExpiredTime[] | undefined;
+  /** The logs of one log group share this list. */
+  readonly leftOut?: readonly LeftOutTime[] | undefined;
+  /** Whether it is known to hold only some of its HSM's time. */
+  readonly isPart?: boolean;
+  /** Whether some of its file could not be read. */
+  readonly isDamaged?: boolean;
 }
 
 /** How many of a log's first rows are duplicates without sequence numbers. As logs grow, more can turn out to be. */
@@ -37,17 +42,16 @@ export function countRepeatsBefore({ repeats = new Set() }: RecordLog, end: numb
   return [...repeats].filter((row) => row < end).length;
 }
 
-/** A time in which an HSM's events, if it had any, are known not to have been read. */
-export interface ExpiredTime extends UsecsRange {
-  readonly hsm: string;
-  /** A moment within the gap that those events have left, if there is one. Unix µs. */
+/** A time whose events, if there were any, are known not to have been read. Unix µs, by CloudWatch's clock. */
+export interface LeftOutTime extends UsecsRange {
+  /** See `BlindCause`. A deleted stream may have had more events than were cached. */
+  readonly cause: 'unread' | 'unfetched' | 'lapse' | 'deleted-stream';
+  /** Undefined if it concerns the whole cluster. */
+  readonly hsm?: string;
+  /** For a lapse: the middle of the gap that it has left, if there is one. */
   readonly inGapUsecs?: number | undefined;
-  /** The sequence number before those events. It finds their gap even if the HSM's clock differs from CloudWatch's. */
+  /** For a lapse: the sequence number before it. It finds the gap even if the HSM's clock differs from CloudWatch's. */
   readonly lastSequence?: bigint | undefined;
-  /** Whether the time ends with the deletion of the HSM's stream. */
-  readonly isDeletion?: boolean;
-  /** Whether the events expired before a cache had fetched them. */
-  readonly isLapse?: boolean;
 }
 
 /** An event as one number: its log in the high 21 bits, its row in the low 32. */

@@ -50,7 +50,7 @@ export function formatChangeCount(tables: readonly RecordTable[]): string {
  * @param tables what the first line counts
  */
 export function formatStateHeader(
-  { at, gaps, hsms, keys, logins, lostUsers, lapseCaveat }: ClusterInventory,
+  { at, gaps, hsms, keys, logins, lostUsers, blindCaveat }: ClusterInventory,
   log: LogTimes | undefined,
   time: (usecs: number) => string,
   tables?: readonly RecordTable[],
@@ -76,7 +76,7 @@ export function formatStateHeader(
         : l10n.t('Events are missing from the log, so this state may be incomplete.'),
     );
   }
-  if (lapseCaveat !== undefined) lines.push(lapseCaveat);
+  if (blindCaveat !== undefined) lines.push(blindCaveat);
   // Only the executing HSM records a logout, and a gap at the time of the login hides which HSM that is.
   const doubtful = logins.filter(
     ({ since, hsm }) =>

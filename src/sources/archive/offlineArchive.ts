@@ -4,6 +4,7 @@ import { getOrAdd } from '../../log/collections/maps';
 import type { MsRange } from '../../log/time/units';
 import { diskDirectory } from '../cache/cacheDirectory';
 import { nodeCacheFiles } from '../cache/cacheFiles';
+import { settleMs } from '../cache/streamCache';
 import { DamagedLabel, groupKey, type StreamLabel } from '../cache/streamLabel';
 import { mergeCachedStreams, type StreamEvent } from '../fetch/streamMerge';
 import { type Cluster, clusterFromLogGroup } from '../model/logGroup';
@@ -18,7 +19,7 @@ export class OfflineArchive {
   readonly report = new ArchiveReport();
   /** When each stream was last read, through any endpoint. Unix ms. */
   private readonly lastReadings = new Map<string, number>();
-  /** The times before `filledUntil` that an interrupted run did not fetch. */
+  /** The times before a stream's last reading that an interrupted run did not fetch. */
   readonly unfetched: { readonly stream: string; readonly range: MsRange }[] = [];
   private readonly labels = new Map<string, StreamLabel | undefined>();
 
@@ -31,9 +32,20 @@ export class OfflineArchive {
     readonly folder: string,
   ) {}
 
-  /** When each stream was last read, Unix ms. Deleted streams are left out. */
-  get filledUntil(): readonly { readonly stream: string; readonly timeMs: number }[] {
-    return Array.from(this.lastReadings, ([stream, timeMs]) => ({ stream, timeMs }));
+  /** When the log group was last read, Unix ms; 0 if it never was. */
+  get filledUntilMs(): number {
+    const times = [
+      ...this.lastReadings.values(),
+      ...this.report.deleted.map((one) => one.seenAtMs),
+    ];
+    return times.reduce((one, other) => Math.max(one, other), 0);
+  }
+
+  /** The streams that were last read well before that, and when. Deleted streams are left out. */
+  get outdated(): readonly { readonly stream: string; readonly timeMs: number }[] {
+    const limitMs = this.filledUntilMs - settleMs;
+    const all = Array.from(this.lastReadings, ([stream, timeMs]) => ({ stream, timeMs }));
+    return all.filter(({ timeMs }) => timeMs < limitMs);
   }
 
   /** Sorts the folders of streams by their log group. One without a label, as 0.1.0 wrote it, stands alone. */

@@ -6,7 +6,6 @@ import {
   mayBePersistent,
 } from '../../../cluster/findings/activity/inventory/inventory';
 import { type NamedState, buildNamedState } from '../../../cluster/record/names/namedState';
-import { UnreadTimes } from '../../../cluster/unreadTimes';
 import type { NamedListing } from '../../../log/listings/listing';
 import type { Search } from '../../../log/search/search';
 import { searchOfTime } from '../../../log/search/searchText';
@@ -191,14 +190,11 @@ export class InventoryModel {
     const { facts, selection } = this.source;
     if (set === undefined) return;
     const state = yield* this.computeState(set);
-    const { unread = [] } = facts.state;
-    const isPart = set.isPart || unread.length > 0;
     const faults = facts.verdict?.facts.faults ?? [];
-    const basis = [state, JSON.stringify(unread), faults.length];
+    const basis = [state, faults.length];
     const activity = yield* this.activity.get(basis, function* () {
-      const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1, isPart);
+      const facts = yield* RecordFacts.read(yield* set.record(), -Infinity, state.at + 1);
       facts.faults = faults;
-      facts.blind = facts.record.blind.with(set.listUnread(unread));
       return {
         facts,
         history: yield* readActivityHistory(facts),
@@ -372,7 +368,7 @@ function withHeadings(
 function buildGroupView(
   group: SummaryGroup,
   test: ItemTest,
-  { format, state }: ExplorerFacts,
+  { format, record }: ExplorerFacts,
 ): readonly GroupView[] {
   const members = group.members.filter(test);
   if (members.length === 0) return [];
@@ -382,7 +378,7 @@ function buildGroupView(
     items.push([quietText(l10n.t('{0} more. Search for one to see it.', format.count(more)))]);
   const { id, isCompact = false } = group;
   const heading = group.describe(members);
-  const title = new UnreadTimes(state.unread).limit(heading.title);
+  const title = record?.blind.holes.limit(heading.title) ?? heading.title;
   return [{ id, isCompact, items, summary: '', ...heading, title }];
 }
 

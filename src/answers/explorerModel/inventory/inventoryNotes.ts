@@ -129,7 +129,7 @@ export function inventoryLimitNotes(
   { state }: ExplorerFacts,
   hasListing: boolean,
 ): readonly PageNote[] {
-  if (facts.isPart) {
+  if (facts.isPart || !facts.blind.unloaded.isEmpty) {
     const text =
       kind === 'keys'
         ? l10n.t(

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { NotTested } from '../../../cluster/findings/detect/needs';
 import type { Verdict } from '../../../cluster/findings/verdict';
+import type { BlindCause } from '../../../cluster/record/blindStretches';
 import type { Search } from '../../../log/search/search';
 import { printable, capitalised } from '../../../log/text/printable';
 import type { UsecsRange } from '../../../log/time/units';
@@ -186,6 +187,16 @@ function formatHsms(
 /** One click fetches at most this many gaps, the newest ones. */
 const maxFetched = 200;
 
+/** Without a warning, the note speaks only of what was read. */
+const blindWarnings: Readonly<Record<BlindCause, string | undefined>> = {
+  'no-sequence': 'Missing events cannot be counted without sequence numbers',
+  'unread-file': 'Not everything could be read',
+  part: undefined,
+  unread: undefined,
+  unfetched: undefined,
+  lapse: 'Not everything could be audited',
+};
+
 function missingNote(
   missing: readonly MissingEvents[],
   search: Search,
@@ -197,8 +208,9 @@ function missingNote(
   if (count === 0) {
     if (logs.some(({ input }) => input !== undefined && input.unread.length > 0))
       return warningNote(l10n.t('Not everything could be read'));
-    if (record?.blind.whyUnproven() === 'no-sequence')
-      return warningNote(l10n.t('Missing events cannot be counted without sequence numbers'));
+    const cause = record?.blind.whyUncounted();
+    const warning = cause && blindWarnings[cause];
+    if (warning !== undefined) return warningNote(l10n.t(warning));
     const isGuessed = !searched || [...searched.names].some((hsm) => record?.isGuessed(hsm));
     if (isGuessed && record?.mayBeExcerpt === true) return excerptNote();
     if (verdict?.facts.faults.some(({ kind }) => kind !== 'copied-group'))

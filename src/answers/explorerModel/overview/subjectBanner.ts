@@ -7,7 +7,6 @@ import type { Verdict } from '../../../cluster/findings/verdict';
 import { findUserLoss } from '../../../cluster/record/lostUsers';
 import type { ClusterRecord } from '../../../cluster/record/clusterRecord';
 import { summariseLifetimes, type LifetimeSummary } from '../../../cluster/record/subjectHistory';
-import { toUnreadStretches } from '../../../cluster/record/blindStretches';
 import { termName } from '../../../log/reference/terms';
 import { toExactNumber, type ExactNumber } from '../../../log/text/exactNumber';
 import { printable } from '../../../log/text/printable';
@@ -69,7 +68,7 @@ export function buildSubjectBanner(
   const user = record.users.findLast(
     (one) => subject.user !== undefined && isSameUser(one.name, subject.user),
   );
-  const unread = record.blind.with(toUnreadStretches(facts.state?.unread ?? [])).holes;
+  const unread = record.blind.holes;
   const mayBeUnread = unread.overlaps(
     -Infinity,
     (user ?? keys[0])?.marks[0]?.timeUsecs ?? Infinity,

@@ -59,7 +59,7 @@ export function findGaplessSince(facts: RecordFacts, time: number): number {
   const { isMixed, isFromStart } = facts.record;
   if (facts.isPart || isMixed || facts.lacksOtherHsms(time)) return Infinity;
   return Math.max(
-    facts.provenSinceUsecs(time),
+    facts.blind.provenSinceUsecs(time, facts.record.hsms),
     facts.gapsBetween(-Infinity, time).at(-1)?.to ?? (isFromStart ? -Infinity : facts.firstUsecs),
   );
 }

@@ -73,12 +73,10 @@ export class RecordFacts {
   readonly senders: SenderIds;
   /** What could hide a command from the rules, whatever the audited period. */
   faults: readonly Fault[] = [];
-  /** See `VerdictScope.unreadFromUsecs`. */
-  unreadFromUsecs = Infinity;
   /** Up to when the log knows the cluster: its last event, or the moment at which a log group was read. Unix µs. */
   knownUntilUsecs: number;
   /** Where the log is blind. Ask it before claiming that something did not happen. */
-  blind: BlindStretches;
+  readonly blind: BlindStretches;
   /** See `VerdictScope.hsmList`. */
   hsmList: HsmList | undefined;
   /** The time before which events may have expired, Unix µs. CloudWatch takes up to 72 hours to delete them. */
@@ -95,7 +93,6 @@ export class RecordFacts {
     readonly fromUsecs: number,
     readonly toUsecs: number,
     readonly events: AuditedEvents,
-    readonly isPart: boolean,
     readonly refusedLogins: RefusedLogins,
     readonly delivery: Delivery,
   ) {
@@ -118,26 +115,16 @@ export class RecordFacts {
   /**
    * @param fromUsecs the start of the audited period, Unix µs, inclusive
    * @param toUsecs its end, exclusive
-   * @param isPart true if only some of the cluster's logs, or only some of their time, were loaded
    */
   static *read(
     record: ClusterRecord,
     fromUsecs: number,
     toUsecs: number,
-    isPart = false,
     delivery: Delivery = new Map(),
   ): Steps<RecordFacts> {
     const events = yield* AuditedEvents.read(record, toUsecs);
     const refusedLogins = yield* RefusedLogins.read(record, events);
-    const facts = new RecordFacts(
-      record,
-      fromUsecs,
-      toUsecs,
-      events,
-      isPart,
-      refusedLogins,
-      delivery,
-    );
+    const facts = new RecordFacts(record, fromUsecs, toUsecs, events, refusedLogins, delivery);
     yield* facts.readCopies();
     yield* eachInSteps(record.keys.length, (at) => facts.readKey(at), 4096);
     return facts;
@@ -184,6 +171,16 @@ export class RecordFacts {
   /** The times for which no sentence gives a total, a rate, a beginning or an end. */
   get unread(): UnreadTimes {
     return this.blind.holes;
+  }
+
+  /** See `BlindStretches.isPart`. */
+  get isPart(): boolean {
+    return this.blind.isPart;
+  }
+
+  /** See `BlindStretches.unreadFromUsecs`. */
+  get unreadFromUsecs(): number {
+    return this.blind.unreadFromUsecs;
   }
 
   /** Whether it is certain which HSM wrote each event, so that one HSM can be compared with another. */
@@ -312,8 +309,7 @@ export class RecordFacts {
 
   /** Like `gapsBetween`, without those whose events may only not have been read. */
   readGapsBetween(fromUsecs: number, toUsecs: number): readonly HsmGap[] {
-    const gaps = this.gapsBetween(fromUsecs, toUsecs);
-    return gaps.filter(({ from, to }) => !this.blind.unloaded.overlaps(from, to));
+    return this.gapsBetween(fromUsecs, toUsecs).filter((gap) => !this.blind.mayBeUnread(gap));
   }
 
   /** Whether the log looks filtered between a time and the end of the period. */
@@ -378,10 +374,8 @@ export class RecordFacts {
     const last = record.gaps.findLast(
       (gap) => gap.from <= endUsecs && gap.to <= untilUsecs && !isCovered(gap),
     );
-    const lapseEnd = record.blind.holesOfAllHsms.readSinceUsecs(Math.min(endUsecs, untilUsecs));
-    return record.isMixed
-      ? endUsecs
-      : Math.min(endUsecs, Math.max(lapseEnd, last?.to ?? -Infinity));
+    const holeEnd = this.blind.holesOfAllHsms.readSinceUsecs(Math.min(endUsecs, untilUsecs - 1));
+    return record.isMixed ? endUsecs : Math.min(endUsecs, Math.max(holeEnd, last?.to ?? -Infinity));
   }
 
   /** Whether the log shows every user: it is complete from the cluster's initialisation on. */

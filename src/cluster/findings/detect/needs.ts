@@ -1,8 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
-import type { BlindCause } from '../../record/blindStretches';
-import { formatLength } from '../../phrases';
+import { formatBlindCause, formatLength } from '../../phrases';
 import type { Rule, Thresholds } from '../rules/rule';
 
 /** What a test may need from the logs. Each gives the reason why it cannot run, or false if it can. */
@@ -10,9 +9,9 @@ const needChecks = {
   'whole log': ({ isPart }) =>
     isPart && l10n.t('It needs the whole log, and only a part is loaded.'),
   'separate HSMs': ({ record }) => record.isMixed && mixedReason(),
-  'sequence numbers': ({ record, blind }) =>
-    blind.whyUnproven() === 'no-sequence' &&
-    record.hsms.every(({ numbers }) => numbers !== 'some') &&
+  'sequence numbers': ({ record: { hsms } }) =>
+    hsms.some(({ numbers }) => numbers === 'none') &&
+    hsms.every(({ numbers }) => numbers !== 'some') &&
     l10n.t('The events have no sequence numbers.'),
   'no blind time': (facts) => explainBlindTime(facts, facts.fromUsecs, facts.endUsecs) ?? false,
   'named HSMs': ({ canCompareHsms }) => !canCompareHsms && mixedReason(),
@@ -45,13 +44,6 @@ export function explainLack(
   return needs.map((need) => needChecks[need](facts)).find((reason) => reason !== false);
 }
 
-const blindReasons: Readonly<Record<BlindCause, string>> = {
-  'no-sequence': 'Events without sequence numbers cannot show that something did not happen.',
-  'unread-file': 'A file could not be read.',
-  unread: 'Some of the time was not read.',
-  lapse: 'Some events expired before they were cached.',
-};
-
 /** Why the HSMs of the log cannot show that something did not happen in an inclusive time range, if they cannot. */
 export function explainBlindTime(
   { blind, record }: RecordFacts,
@@ -59,7 +51,7 @@ export function explainBlindTime(
   to: number,
 ): string | undefined {
   const cause = blind.whyUnproven(from, to, record.hsms);
-  return cause && l10n.t(blindReasons[cause]);
+  return cause && formatBlindCause(cause);
 }
 
 /** Why a detector cannot run; undefined if it can. */
@@ -92,7 +84,7 @@ export function lengthReason(
 ): string | undefined {
   if (length >= needed) return undefined;
   const [least, most] = [formatLength(needed), formatLength(length)];
-  if (facts.blind.whyUnproven() === 'no-sequence')
+  if (facts.blind.whyUncounted(-Infinity, facts.endUsecs, facts.record.hsms) !== undefined)
     return l10n.t('It needs {0} of log without a gap.', least);
   return least === most
     ? l10n.t(

@@ -173,7 +173,9 @@ export function listVerdictNotes(context: AuditContext): {
       formatHsmNames(late),
       formatLength(thresholds.deliveryDelay),
     );
-  if (context.horizonUsecs > facts.endUsecs && !facts.isPart && !hasUnread) {
+  const { horizonUsecs } = context;
+  const isEndRead = !facts.isPart && !hasUnread && !facts.blind.hasHole(horizonUsecs, horizonUsecs);
+  if (horizonUsecs > facts.endUsecs && isEndRead) {
     const until = formatUtc(context.nowUsecs).slice(0, 16);
     note('The log group has no later event, so silences are measured until {0} UTC.', until);
   }

@@ -61,8 +61,8 @@ function findLastReset(record: ClusterRecord, name: string, beforeUsecs: number)
 }
 
 /** Whether the wrong passwords that the log lacks can have come in a time, rather than after the log's end. */
-function mayHideLockout({ blind, gaps }: ClusterRecord, from: number, to: number): boolean {
+function mayHideLockout({ blind, gaps, hsms }: ClusterRecord, from: number, to: number): boolean {
   if (from > to) return false;
-  if (from === -Infinity || blind.whyUnproven(from, to) !== undefined) return true;
+  if (from === -Infinity || blind.whyUnproven(from, to, hsms) !== undefined) return true;
   return gaps.some((gap) => gap.from <= to && gap.to >= from);
 }

@@ -115,8 +115,7 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
       first <= last ? calendar.days(first, last) : '–',
       formatInteger(group.reduce((sum, name) => sum + (eventCounts.get(name) ?? 0), 0)),
       // Take the larger count: events removed since the checkpoint may also leave a gap, and must not count twice.
-      facts.record.isMixed ||
-      facts.blind.whyUnproven(facts.fromUsecs, endUsecs, own) === 'no-sequence'
+      facts.record.isMixed || facts.blind.whyUncounted(facts.fromUsecs, endUsecs, own) !== undefined
         ? l10n.t('unknown')
         : formatInteger(Math.max(Number(countMissingEvents(gaps)), gone)),
     ];
@@ -185,8 +184,6 @@ function buildSegments(
           to,
         };
       });
-  const canShowGaps =
-    facts.blind.whyUnproven(facts.fromUsecs, facts.endUsecs, own) !== 'no-sequence';
   const all: BarSegment[] = [
     ...own.map(({ firstUsecs, lastUsecs }): BarSegment => ({
       kind: 'events',
@@ -195,10 +192,13 @@ function buildSegments(
     })),
     ...compared('same', 'verified'),
     ...compared('added', 'events'),
-    ...(canShowGaps ? verdict.findings : [])
+    ...verdict.findings
       .filter(
         ({ rule, hsms: about, count }) =>
           rule.id === 'hsm-silent' && count === 1 && names.includes(about.join()),
+      )
+      .filter(
+        (one) => facts.blind.whyUncounted(one.timeUsecs, one.lastUsecs - 1, own) === undefined,
       )
       .map(({ timeUsecs, lastUsecs }): BarSegment => ({
         kind: 'silent',

@@ -179,7 +179,7 @@ function describeInventory(input: DocumentFacts): DocText {
   const hidesChanges = faults.some(
     ({ opcode, kind }) => opcode !== undefined || kind === 'unknown-opcodes',
   );
-  if (hidesChanges || facts.blind.whyUnproven(facts.fromUsecs, facts.endUsecs) === 'no-sequence')
+  if (hidesChanges || facts.blind.whyUnproven(facts.fromUsecs, facts.endUsecs) !== undefined)
     return statement(
       lead,
       l10n.t('changes cannot be counted, because not all events were audited.'),

@@ -24,6 +24,7 @@ import type { Fault } from '../../findings/activity/faults';
 import type { RecordFacts } from '../../findings/activity/recordFacts';
 import { formatFaults } from '../../findings/detect/faultWording';
 import { distinct } from '../../series';
+import type { BlindCause } from '../../record/blindStretches';
 import { countMissingEvents } from '../../record/tables/hsms';
 import type { DocText } from './document';
 import type { DocumentFacts } from './documentFacts';
@@ -35,7 +36,7 @@ type VerifiedFacts = Pick<DocumentFacts, 'checkpoint' | 'facts' | 'calendar'>;
 
 /** Whether the period's events could be audited, whether they are all there, and whether they are unchanged. */
 export function describeLogIntegrity(input: DocumentFacts): readonly DocText[] {
-  const fault = claimGaps(input) ?? claimPartialRead(input) ?? claimMissingLogs(input);
+  const fault = claimGaps(input) ?? claimBlindTime(input) ?? claimMissingLogs(input);
   const gapless = l10n.t('no sequence number is missing in this period');
   const sentence = ([lead, clause, isSound = false]: Claim): DocText => [
     { kind: isSound ? 'strong' : 'alarm', text: lead },
@@ -74,7 +75,7 @@ function describeLate(ranges: readonly ComparedRange[]): string | undefined {
   );
 }
 
-/** Lists the period's faults. An unreadable command counts in every period, and `claimGaps` says why gaps cannot be counted. */
+/** Lists the period's faults. An unreadable command counts in every period, and `claimGaps` or `claimBlindTime` says why gaps cannot be counted. */
 function faultsOf(facts: RecordFacts): readonly Fault[] {
   const commandless = facts.faults.filter(({ kind }) => kind === 'no-command');
   return distinct([...facts.faultsSince(), ...commandless]).filter(
@@ -84,11 +85,12 @@ function faultsOf(facts: RecordFacts): readonly Fault[] {
 
 /** Whether some of the input was not loaded, read or understood. */
 export function isPartlyRead({ facts }: DocumentFacts): boolean {
-  return facts.isPart || faultsOf(facts).length > 0 || hasUnreadFile(facts);
+  return faultsOf(facts).length > 0 || findBlindCause(facts) !== undefined;
 }
 
-function hasUnreadFile({ blind }: RecordFacts): boolean {
-  return blind.causedBy('unread-file').length > 0;
+/** A part also counts if the period was read, because what is routine then rests on the time before it. */
+function findBlindCause({ blind, fromUsecs, toUsecs }: RecordFacts): BlindCause | undefined {
+  return blind.whyUnproven(fromUsecs, toUsecs - 1) ?? (blind.isPart ? 'part' : undefined);
 }
 
 /** Reports the faults, even reviewed or excepted ones, because a review does not make events readable. */
@@ -117,21 +119,29 @@ function claimGaps({ facts }: DocumentFacts): Claim | undefined {
       pluralise(missing, '1 sequence number is missing', '{0} sequence numbers are missing'),
     ];
   }
-  const doubt = l10n.t('The log may be incomplete:');
-  if (facts.blind.whyUnproven(facts.fromUsecs, facts.endUsecs) === 'no-sequence')
-    return [doubt, l10n.t('missing events cannot be counted without sequence numbers')];
-  if (facts.blind.hasLapse(facts.fromUsecs, facts.toUsecs - 1))
-    return [doubt, l10n.t('the events that expired cannot be counted')];
   if (!facts.record.isMixed) return undefined;
-  return [doubt, l10n.t('missing events cannot be counted, because the HSMs cannot be told apart')];
+  return [
+    l10n.t('The log may be incomplete:'),
+    l10n.t('missing events cannot be counted, because the HSMs cannot be told apart'),
+  ];
 }
 
-function claimPartialRead({ facts }: DocumentFacts): Claim | undefined {
-  if (!facts.isPart && !hasUnreadFile(facts)) return undefined;
-  return [
+function claimBlindTime({ facts }: DocumentFacts): Claim | undefined {
+  const doubt = l10n.t('The log may be incomplete:');
+  const partlyRead: Claim = [
     l10n.t('The log was read only in part:'),
     l10n.t('no sequence number is missing in that part'),
   ];
+  const claims: Readonly<Record<BlindCause, Claim>> = {
+    'no-sequence': [doubt, l10n.t('missing events cannot be counted without sequence numbers')],
+    'unread-file': partlyRead,
+    part: partlyRead,
+    unread: partlyRead,
+    unfetched: partlyRead,
+    lapse: [doubt, l10n.t('the events that expired cannot be counted')],
+  };
+  const cause = findBlindCause(facts);
+  return cause && claims[cause];
 }
 
 /**

@@ -236,10 +236,10 @@ describe('the state of a cluster', () => {
       ['state', ...Object.keys(timeless)],
       timeless,
     );
-    assert.deepEqual(
-      [code, stdout],
-      [2, (await runCommand(['state', ...Object.keys(files)], files)).stdout],
-    );
+    const without = await runCommand(['state', ...Object.keys(files)], files);
+    const caveat = 'A file could not be read, so this may be incomplete.\n';
+    assert.ok(stdout.includes(caveat));
+    assert.deepEqual([code, stdout.replace(caveat, '')], [2, without.stdout]);
     assert.match(stderr, /a\.log: its events have no times/);
   });
 

@@ -10,6 +10,7 @@ import { clusterStory, recordLogs, smallCluster } from '../../../fixtures/cluste
 import { ordinaryMonth } from '../../../fixtures/cluster/ordinaryMonth';
 import type { KnownEvent } from '../../../fixtures/cluster/simulatedHsm';
 import { daySeconds, auditScenario, type Scenario } from './scenarios/scenario';
+import { markAsParts } from '../../../fixtures/cluster/partialLogs';
 
 const bundled = { rules: bundledRules, exceptions: [] };
 
@@ -193,8 +194,8 @@ describe('findings', () => {
     const whole = new Set(auditFindings(story.events).flatMap(key));
     const ofParts = story.events.flatMap((hsmEvents) =>
       [0, 10, 20, 30, 40, 50].flatMap((from) => {
-        const record = new ClusterRecord(recordLogs([hsmEvents.slice(from, from + 40)]));
-        return atOnce(buildVerdict(record, bundled, { isPart: true }))
+        const logs = markAsParts(recordLogs([hsmEvents.slice(from, from + 40)]), true);
+        return atOnce(buildVerdict(new ClusterRecord(logs), bundled))
           .findings.filter(({ level }) => level !== 'low')
           .flatMap(key);
       }),

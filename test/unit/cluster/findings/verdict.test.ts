@@ -12,7 +12,6 @@ import {
   openIncidents,
   withoutReported,
   type Verdict,
-  type VerdictScope,
 } from '../../../../src/cluster/findings/verdict';
 import { noteFormerIncidents } from '../../../../src/cluster/findings/wording/formerIncidents';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
@@ -24,15 +23,17 @@ import { atHour, finding } from './madeUpFindings';
 import { daySeconds, times } from './scenarios/scenario';
 import { describedFinding, verdictOfFindings } from './madeUpStages';
 import { heartbeat, lateStart, contextOfLines } from './scriptedAudit';
+import { type AuditScope, markAsParts } from '../../../fixtures/cluster/partialLogs';
 
 /** A command that ends in `!9` has no response. */
-function audit(lines: readonly string[], scope: VerdictScope = {}, rules: object = {}): Verdict {
+function audit(lines: readonly string[], scope: AuditScope = {}, rules: object = {}): Verdict {
   const sorted = lines.toSorted((one, other) => parseFloat(one) - parseFloat(other));
   const logs = Array.from(scriptedTexts(sorted), ([name, text]) => ({
     name,
     table: AuditLog.of(text.replace(/Response : 9:.*\n/g, '')).table,
   }));
-  return atOnce(buildVerdict(new ClusterRecord(logs), readRules(JSON.stringify(rules)), scope));
+  const record = new ClusterRecord(markAsParts(logs, scope.isPart));
+  return atOnce(buildVerdict(record, readRules(JSON.stringify(rules)), scope));
 }
 
 const login = '0 a 1.1 LOGIN bob';
@@ -274,13 +275,13 @@ describe('the groups of incidents', () => {
     assert.deepEqual(groupIncidents([], undefined, clock), []);
   });
 
-  it('say that nothing is failing at the end of the log, the period or the loaded part', () => {
+  it('say that nothing is failing at the end of the log or the period, but not of an excerpt', () => {
     assert.deepEqual(
       [{}, { to: atSecond(50) }, { isPart: true }].map((scope) => noteOn(audit(lines, scope))),
       [
         'Unresolved when the log ends: Nothing is failing at the end of the audit log, second 100.',
         'Unresolved when the period ends: Nothing is failing at the end of the period, second 50.',
-        'Unresolved when the log ends: Nothing is failing at the end of the loaded part, second 100.',
+        'Unresolved when the log ends: Unknown, because not all logs could be read.',
       ],
     );
   });
@@ -312,7 +313,7 @@ describe('the groups of incidents', () => {
     );
   });
 
-  const isUnknown = (all: readonly string[], scope?: VerdictScope) =>
+  const isUnknown = (all: readonly string[], scope?: AuditScope) =>
     noteOn(audit([login, ...all], scope)).endsWith(
       'Unknown, because some of the latest events could not be audited.',
     );

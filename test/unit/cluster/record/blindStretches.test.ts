@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import type { BlindCause, BlindStretch } from '../../../../src/cluster/record/blindStretches';
+import {
+  type BlindCause,
+  type BlindStretch,
+  BlindStretches,
+} from '../../../../src/cluster/record/blindStretches';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import {
@@ -22,7 +26,7 @@ function stretch(cause: BlindCause, from: number, to: number, hsm?: string): Bli
 }
 
 function blindOf(stretches: readonly BlindStretch[], lines = logins) {
-  return new ClusterRecord(scriptedLogs(...lines)).blind.with(stretches);
+  return new BlindStretches(new ClusterRecord(scriptedLogs(...lines)), stretches);
 }
 
 describe('the blind stretches of a log', () => {

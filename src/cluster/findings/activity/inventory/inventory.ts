@@ -5,7 +5,7 @@ import type { Verb } from '../../../../log/reference/opcode';
 import type { Steps } from '../../../../log/collections/slices';
 import { toExactNumber, type ExactNumber } from '../../../../log/text/exactNumber';
 import { Completeness } from '../completeness';
-import { formatLapseCaveat } from '../../../phrases';
+import { formatBlindCaveat } from '../../../phrases';
 import type { RecordFacts } from '../recordFacts';
 import { findUnseenCopies } from '../unseenHsms';
 import { eachInSteps, visitInSteps } from '../../../series';
@@ -67,8 +67,8 @@ export interface InventoryUser extends NamedUserState, HsmPresence {
 export interface ClusterInventory extends NamedState {
   readonly keys: readonly InventoryKey[];
   readonly users: readonly InventoryUser[];
-  /** Says that earlier events have lapsed, which need not leave a gap. */
-  readonly lapseCaveat?: string | undefined;
+  /** Says why earlier events may be absent without leaving a gap. */
+  readonly blindCaveat?: string | undefined;
 }
 
 /** Stands for the handle in a command whose event names no key. */
@@ -158,7 +158,7 @@ export function* buildInventory(facts: RecordFacts, state: NamedState): Steps<Cl
       isLoginUnread: unread.overlaps(user.lastLogin ?? user.made ?? -Infinity, at),
     } as const);
   });
-  return { ...state, keys, users, lapseCaveat: formatLapseCaveat(facts.blind, -Infinity, at) };
+  return { ...state, keys, users, blindCaveat: formatBlindCaveat(facts.blind, -Infinity, at) };
 }
 
 /** The users and keys at the end of the audited period. */

@@ -207,14 +207,14 @@ function* findOlderKeys(activity: Activity, context: AuditContext): DetectorRun<
     const measure = rows[0] && measures.get(rows[0]);
     const { created, marks = [] } = rows[0]?.key ?? {};
     const mayBeNewer =
-      !created && facts.blind.hasLapse(-Infinity, marks[0]?.timeUsecs ?? startUsecsOf(rows));
+      !created && facts.blind.hasHole(-Infinity, marks[0]?.timeUsecs ?? startUsecsOf(rows));
     yield {
       ...reportOutlier(activity, rows),
       measure,
       why: () =>
         l10n.t(
           mayBeNewer
-            ? '{0} was at least {1} old, unless its creation is among the expired events. The usual keys of this routine were at most {2} old.'
+            ? '{0} was at least {1} old, unless its creation is among the expired or unread events. The usual keys of this routine were at most {2} old.'
             : '{0} was at least {1} old. The usual keys of this routine were at most {2} old.',
           rows.length === 1 ? l10n.t('The key') : l10n.t('The first key'),
           formatLength(measure?.measured ?? 0, 'down'),

@@ -1,7 +1,6 @@
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../../log/collections/maps';
 import { formatInteger } from '../../../../log/text/quantities';
-import { isGapOf } from '../../../record/lapses';
 import { type EventRef, logOf } from '../../../record/recordLog';
 import { countMissingEvents, type HsmGap } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
@@ -45,14 +44,13 @@ export const gapsInLogs: Detector<GapRow> = {
   rules: ['events-missing'],
   needs: ['whole log', 'sequence numbers', 'separate HSMs'],
   *find(context) {
-    const { record, toUsecs: end, unreadFromUsecs } = context.facts;
-    const expired = record.logs.flatMap((log) => log.expired ?? []).filter((one) => !one.isLapse);
+    const { record, toUsecs: end, blind } = context.facts;
     const lapsed = yield* context.shared(findLapsedGaps);
     const isUnread = (gap: HsmGap): boolean =>
       gap.isBeginning ||
-      gap.to > unreadFromUsecs ||
+      gap.to > blind.unreadFromUsecs ||
       lapsed.has(gap) ||
-      expired.some((time) => isGapOf(time, gap));
+      blind.mayBeUnread(gap);
     const gaps = record.gaps.filter((gap) => !isUnread(gap) && Math.min(gap.from, gap.to) < end);
     const isOfExcerpt = (gap: HsmGap): boolean =>
       gap.isGuessed === true && !context.reviews.some((review) => mayCover(review, gap));

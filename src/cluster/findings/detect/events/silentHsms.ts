@@ -3,7 +3,6 @@ import type { Steps } from '../../../../log/collections/slices';
 import { formatInteger } from '../../../../log/text/quantities';
 import { dayUsecs } from '../../../../log/time/units';
 import type { TimedEvent } from '../../../record/recordLog';
-import { groupBy } from '../../../../log/collections/maps';
 import type { Hsm } from '../../../record/tables/hsms';
 import type { AuditContext } from '../../activity/auditContext';
 import { isListed } from '../../activity/hsmList';
@@ -100,17 +99,18 @@ export function* findHsmSilences(context: AuditContext): Steps<readonly Silence[
   const { facts, thresholds } = context;
   const { record, endUsecs, isPart, unreadFromUsecs } = facts;
   const found: Silence[] = [];
-  const allExpired = record.logs.flatMap(({ expired = [] }) => expired);
-  const expiredByHsm = groupBy(allExpired, ({ hsm }) => hsm);
   for (const member of record.hsms) {
     const { name: hsm, endedUsecs, restartsUsecs, pauses } = member;
-    const expired = new UnreadTimes(expiredByHsm.get(hsm));
+    const unseen = new UnreadTimes([
+      ...facts.blind.holesOf(hsm),
+      ...record.listStreamDeletions(hsm),
+    ]);
     const rows: SilenceRow[] = [];
     const test = (before: TimedEvent, after: TimedEvent | undefined): void => {
       const timeUsecs = before.timeUsecs;
       const lastUsecs = Math.min(after?.timeUsecs ?? endUsecs, unreadFromUsecs);
-      // Expired events may have ended the silence, or the HSM.
-      const [silence] = expired
+      // Events that nobody saw may have ended the silence, or the HSM.
+      const [silence] = unseen
         .readParts(timeUsecs, Math.min(after?.timeUsecs ?? Infinity, unreadFromUsecs))
         .filter(({ from }) => after !== undefined || from === timeUsecs)
         .flatMap((part) => {

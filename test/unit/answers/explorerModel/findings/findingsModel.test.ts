@@ -234,10 +234,10 @@ describe('the Findings view', () => {
   });
 
   it('lists the rules that a partly read log leaves untested, and offers to read the rest @slow', () => {
-    const model = explore();
-    const unread = [{ from: -Infinity, to: Date.UTC(2026, 2, 1) * 1000 }];
+    const unread = [{ cause: 'unread', from: -Infinity, to: Date.UTC(2026, 2, 1) * 1000 } as const];
+    const part = logs.map((log) => ({ ...log, leftOut: unread }));
+    const model = explore('{}', undefined, part);
     model.setState({ isReading: false, progressText: '', canFetch: true, live: 'off', unread });
-    atOnce(model.checkRules());
     const shown = shownFindings(model);
     assert.match(notesOf(shown), /^Only a part .* not be listed\. \[Read the rest\]$/);
     assert.equal(shown.notes[0]?.action?.kind, 'readRest');

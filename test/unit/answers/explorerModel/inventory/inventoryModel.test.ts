@@ -342,8 +342,9 @@ describe('the Users and Keys views', () => {
   });
 
   it('offer to read the rest of a partly loaded cluster, and do not claim “Never”', () => {
-    const model = explorerWithListings(logs);
-    model.setState({ ...model.facts.state, canFetch: true, unread: [{ from: 0, to: 1 }] });
+    const unread = [{ cause: 'unread', from: 0, to: 1 } as const];
+    const model = explorerWithListings(logs.map((log) => ({ ...log, leftOut: unread })));
+    model.setState({ ...model.facts.state, canFetch: true, unread });
     const { shown, rows } = shownInventory(model, 'keys');
     assert.match(toPlainText(shown.notes[0]!.content), /^Only part of the log is loaded/);
     assert.equal(shown.notes[0]!.action!.kind, 'readRest');

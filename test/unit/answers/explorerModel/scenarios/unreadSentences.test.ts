@@ -292,7 +292,7 @@ describe('the sentences of an explorer that has read a part of its cluster', () 
 
   it('name the same limits in a report on these events @slow', async () => {
     const set = explore({ outage: [8, 20] }, firstFetch(14)).logSet!;
-    const verdict = atOnce(auditLogs(set, defaultRules.rules, { isPart: true }));
+    const verdict = atOnce(auditLogs(set, defaultRules.rules));
     const options = {
       verdict,
       format: 'md',

@@ -54,7 +54,7 @@ describe('the estimated delivery of a log group’s events', () => {
   it('counts as complete only up to an hour ago if one HSM lags, and assumes nothing later for that HSM', () => {
     const record = scriptedRecord(...heartbeat(0, 'ab'), ...heartbeat(4.5 * hourSeconds));
     const delivery = estimateDelivery(record, atSecond(5 * hourSeconds), hourUsecs);
-    const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
+    const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, delivery));
     assert.equal(facts.caughtUpUsecs, atSecond(4 * hourSeconds));
     assert.deepEqual(
       [3, 4].map((hours) => facts.wroteAfter(record.hsms[1]!, atSecond(hours * hourSeconds))),

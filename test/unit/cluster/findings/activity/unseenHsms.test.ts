@@ -70,7 +70,7 @@ describe('the copies to an HSM whose log is absent', () => {
     const { record } = contextOfLines([login, ...copyAt(101)]).facts;
     const count = (arrived: number) => {
       const delivery = new Map([[record.hsms[0]!, atSecond(arrived)]]);
-      const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, false, delivery));
+      const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, delivery));
       return atOnce(findUnseenCopies(facts)).length;
     };
     assert.deepEqual([100, 101].map(count), [0, 1]);

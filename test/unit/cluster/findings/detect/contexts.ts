@@ -8,6 +8,7 @@ import type { RecordLog } from '../../../../../src/cluster/record/recordLog';
 import type { NamedListing } from '../../../../../src/log/listings/listing';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { scriptStartUsecs } from '../../../../fixtures/cluster/scriptedLog';
+import { markAsParts } from '../../../../fixtures/cluster/partialLogs';
 
 export interface Scope {
   readonly rules?: object;
@@ -28,8 +29,8 @@ export function contextOfLogs(logs: readonly RecordLog[], scope: Scope = {}): Au
     listings,
     readAtUsecs,
   } = scope;
-  const record = new ClusterRecord(logs, undefined, listings);
-  const facts = atOnce(RecordFacts.read(record, from, to, isPart));
+  const record = new ClusterRecord(markAsParts(logs, isPart), undefined, listings);
+  const facts = atOnce(RecordFacts.read(record, from, to));
   return atOnce(readContext(facts, readRules(JSON.stringify(rules)), readAtUsecs));
 }
 

@@ -11,6 +11,7 @@ import { recordLogs } from '../../../../fixtures/cluster/clusterStory';
 import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import { daySeconds, play, times, asUser, type Scenario } from '../scenarios/scenario';
 import { unrelatedTunings } from './unrelatedThresholds';
+import { markAsParts } from '../../../../fixtures/cluster/partialLogs';
 
 export const user = 'payments_app';
 
@@ -27,8 +28,9 @@ export function contextOfScenario(
   source: Scenario | ClusterRecord,
   { rules = {}, isPart = false }: Options = {},
 ): AuditContext {
-  const record = source instanceof ClusterRecord ? source : recordOf(source);
-  const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity, isPart));
+  const whole = source instanceof ClusterRecord ? source : recordOf(source);
+  const record = isPart ? new ClusterRecord(markAsParts(whole.logs, isPart)) : whole;
+  const facts = atOnce(RecordFacts.read(record, -Infinity, Infinity));
   return atOnce(readContext(facts, readRules(JSON.stringify(rules)), undefined));
 }
 

@@ -16,6 +16,7 @@ import { AuditLog } from '../../../../../src/log/table/auditLog';
 import { scriptedLogs, scriptedTexts } from '../../../../fixtures/cluster/scriptedLog';
 import { namedListings } from '../../../../fixtures/listings';
 import { contextOfLogs, atSecond, secondOf, type Scope } from './contexts';
+import { markAsParts } from '../../../../fixtures/cluster/partialLogs';
 
 /** In any order. A line such as `100 a RESTART` restarts an HSM before its next event. */
 export type Script = readonly (string | readonly string[])[];
@@ -80,7 +81,8 @@ export function contextInOrder(lines: readonly string[]) {
 }
 
 export function auditScript(script: Script, scope: ScriptScope = {}): Verdict {
-  const record = new ClusterRecord(logsOf(script, scope), undefined, scope.listings);
+  const logs = markAsParts(logsOf(script, scope), scope.isPart);
+  const record = new ClusterRecord(logs, undefined, scope.listings);
   return atOnce(buildVerdict(record, readRules(JSON.stringify(scope.rules ?? {})), scope));
 }
 

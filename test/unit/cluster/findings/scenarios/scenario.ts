@@ -1,6 +1,6 @@
 import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { readRules } from '../../../../../src/cluster/findings/rules/readRules';
-import type { Verdict, VerdictScope } from '../../../../../src/cluster/findings/verdict';
+import type { Verdict } from '../../../../../src/cluster/findings/verdict';
 import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { recordLogs, smallCluster } from '../../../../fixtures/cluster/clusterStory';
@@ -9,6 +9,7 @@ import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedClu
 import type { KnownEvent } from '../../../../fixtures/cluster/simulatedHsm';
 import { namedListings } from '../../../../fixtures/listings';
 import type { Coded } from '../../../../../generators/sample/eventText';
+import { type AuditScope, markAsParts } from '../../../../fixtures/cluster/partialLogs';
 
 /** In seconds, as the simulator counts. */
 export const hourSeconds = 3600;
@@ -29,16 +30,17 @@ export function play(scenario: Scenario): SimulatedCluster {
 export function auditEvents(
   events: readonly (readonly KnownEvent[])[],
   rules: object | string = {},
-  scope?: VerdictScope,
+  scope?: AuditScope,
 ): Verdict {
   const text = typeof rules === 'string' ? rules : JSON.stringify(rules);
-  return atOnce(buildVerdict(new ClusterRecord(recordLogs(events)), readRules(text), scope));
+  const record = new ClusterRecord(markAsParts(recordLogs(events), scope?.isPart));
+  return atOnce(buildVerdict(record, readRules(text), scope));
 }
 
 export function auditScenario(
   scenario: Scenario,
   rules?: object | string,
-  scope?: VerdictScope,
+  scope?: AuditScope,
 ): Verdict {
   return auditEvents(play(scenario).events, rules, scope);
 }
@@ -48,10 +50,11 @@ export function auditWithListings(
   { events }: Pick<SimulatedCluster, 'events'>,
   files: Readonly<Record<string, string>>,
   rules: object = {},
-  scope?: VerdictScope,
+  scope?: AuditScope,
 ): Verdict {
   const listings = namedListings(files);
-  const record = atOnce(ClusterRecord.buildInSteps(recordLogs(events), undefined, 'all', listings));
+  const logs = markAsParts(recordLogs(events), scope?.isPart);
+  const record = atOnce(ClusterRecord.buildInSteps(logs, undefined, 'all', listings));
   return atOnce(buildVerdict(record, readRules(JSON.stringify(rules)), scope));
 }
 

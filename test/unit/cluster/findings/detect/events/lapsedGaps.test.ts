@@ -43,10 +43,10 @@ function audit(script: Script, hsms: string, lapses: readonly Days[], scope: Sco
     lapses.map(([first, last]) => {
       const [from, to] = [atDay(first), atDay(last)];
       const gap = gaps.find((one) => one.hsm === hsm && one.from <= from && one.to >= to);
-      return { hsm, from, to, inGapUsecs: gap && (gap.from + gap.to) / 2, isLapse: true };
+      return { cause: 'lapse', hsm, from, to, inGapUsecs: gap && (gap.from + gap.to) / 2 } as const;
     }),
   );
-  const record = new ClusterRecord(logs.map((log) => ({ ...log, expired })));
+  const record = new ClusterRecord(logs.map((log) => ({ ...log, leftOut: expired })));
   return atOnce(buildVerdict(record, readRules(JSON.stringify(scope.rules ?? {})), scope));
 }
 
@@ -203,7 +203,7 @@ describe('events that expired before they were cached', () => {
       sentence.includes('262100'),
     );
     assert.equal(found?.level, 'high');
-    assert.match(found.why, /old, unless its creation is among the expired events\./);
+    assert.match(found.why, /old, unless its creation is among the expired or unread events\./);
   });
 
   it('may have created a deleted user again', () => {

@@ -129,13 +129,11 @@ describe('missing events', () => {
   });
 
   tableTest(
-    'do not include a gap whose events are known to have expired',
+    'do not include a gap whose events are known not to have been fetched',
     ([hsm, at]: readonly [string, number]) => {
-      const expired = [
-        { hsm: hsmIdOf('c'), from: 0, to: 1, inGapUsecs: 0 },
-        { hsm: hsmIdOf(hsm), from: 0, to: Infinity, inGapUsecs: atSecond(at) },
-      ];
-      const logs = logsOf([gapLines('a', 100)]).map((log) => ({ ...log, expired }));
+      const [from, to] = [atSecond(at), atSecond(at + 0.5)];
+      const leftOut = [{ cause: 'unfetched', hsm: hsmIdOf(hsm), from, to } as const];
+      const logs = logsOf([gapLines('a', 100)]).map((log) => ({ ...log, leftOut }));
       return detectorFindings(gapsInLogs, contextOfLogs(logs)).length;
     },
     [

@@ -257,8 +257,9 @@ describe('a silence during which events may have expired before they were read',
   tableTest(
     'is not reported if that HSM’s events expired soon after the silence began',
     ([hsm, from]: readonly [string, number]) => {
-      const expired = [{ hsm: hsmIdOf(hsm), from: atSecond(from), to: atSecond(from + 10) }];
-      const logs = logsOf(silenceStart).map((log) => ({ ...log, expired }));
+      const times = { from: atSecond(from), to: atSecond(from + 10) };
+      const leftOut = [{ cause: 'lapse', hsm: hsmIdOf(hsm), ...times } as const];
+      const logs = logsOf(silenceStart).map((log) => ({ ...log, leftOut }));
       return detectorFindings(stillSilentHsms, contextOfLogs(logs)).length;
     },
     [

@@ -1,0 +1,69 @@
+/** Turns what the sources of some logs have left out into blind stretches, by the clocks of the HSMs. */
+import { groupBy } from '../../log/collections/maps';
+import { isHsmName } from '../../log/syntax/hsmId';
+import { hourUsecs } from '../../log/time/units';
+import type { BlindStretch } from './blindStretches';
+import type { LeftOutTime, RecordLog } from './recordLog';
+import type { Hsm, HsmGap } from './tables/hsms';
+
+const always = { from: -Infinity, to: Infinity };
+
+/** Each time once, although every log of a log group has those of all its streams. */
+export function listLeftOutTimes(logs: readonly RecordLog[]): readonly LeftOutTime[] {
+  const all = [...new Set(logs.map(({ leftOut }) => leftOut))].flatMap((times) => times ?? []);
+  const same = groupBy(all, ({ cause, hsm = '', from }) => `${cause} ${hsm} ${from}`);
+  return Array.from(same.values(), ([time]) => time);
+}
+
+export function findLeftOutStretches(
+  logs: readonly RecordLog[],
+  hsms: readonly Hsm[],
+  gaps: readonly HsmGap[],
+): readonly BlindStretch[] {
+  const stretches = listLeftOutTimes(logs).flatMap((time): BlindStretch | [] => {
+    const { cause, hsm: name, from, to } = time;
+    // A deletion is reported as such. As a blind stretch, it would weaken the rules for whoever made it.
+    if (cause === 'deleted-stream') return [];
+    if (name === undefined) return { cause, from, to };
+    const hsm = hsms.find((one) => one.name === name);
+    if (hsm === undefined && !isHsmName(name)) return [];
+    return cause === 'lapse' ? placeLapse(time, hsm, gaps) : limitToHsm({ ...time, cause }, hsm);
+  });
+  // The times that were not read say more exactly what a part lacks.
+  if (logs.some(({ isPart }) => isPart) && !stretches.some(({ cause }) => cause === 'unread'))
+    stretches.push({ cause: 'part', ...always });
+  if (logs.some(({ isDamaged }) => isDamaged)) stretches.push({ cause: 'unread-file', ...always });
+  return stretches;
+}
+
+/** Leaves out the time after an HSM's end, and what another log has added to the end of its own. */
+function limitToHsm(stretch: BlindStretch, hsm: Hsm | undefined): BlindStretch | [] {
+  if (hsm === undefined) return stretch;
+  const from = stretch.to === Infinity ? Math.max(stretch.from, hsm.lastUsecs + 1) : stretch.from;
+  const to = Math.min(stretch.to, hsm.endedUsecs ?? Infinity);
+  return from < to ? { ...stretch, from, to } : [];
+}
+
+function placeLapse(
+  lapse: LeftOutTime,
+  hsm: Hsm | undefined,
+  gaps: readonly HsmGap[],
+): BlindStretch {
+  const gap = gaps.find((one) => isGapOf(lapse, one));
+  // The middle of the gap is known by both the HSM's clock and CloudWatch's.
+  const aheadUsecs =
+    gap && lapse.inGapUsecs ? Math.round((gap.from + gap.to) / 2 - lapse.inGapUsecs) : 0;
+  const from = lapse.from + (Number.isFinite(aheadUsecs) ? aheadUsecs : 0);
+  const nextUsecs = gap?.to ?? hsm?.restartsUsecs.find((time) => time > from) ?? Infinity;
+  const to = Math.max(from, Math.min(from + lapse.to - lapse.from, nextUsecs));
+  return { cause: 'lapse', hsm: lapse.hsm, from, to, gap };
+}
+
+function isGapOf({ hsm, from, inGapUsecs = NaN, lastSequence }: LeftOutTime, gap: HsmGap): boolean {
+  if (hsm !== gap.hsm) return false;
+  // Sequence numbers recur after a restart, so the times must agree roughly too.
+  const isNear = gap.from - hourUsecs <= from && from <= gap.to + hourUsecs;
+  return (
+    (gap.from <= inGapUsecs && inGapUsecs <= gap.to) || (isNear && lastSequence === gap.first - 1n)
+  );
+}

@@ -1,0 +1,127 @@
+import assert from 'node:assert/strict';
+import type { NamedLog } from '../../../src/answers/input/namedLog';
+import { LogSet } from '../../../src/answers/logSet/logSet';
+import { auditLogs } from '../../../src/answers/questions/audit';
+import { generateReportBytes } from '../../../src/answers/questions/report';
+import { buildStateAnswer } from '../../../src/answers/questions/state';
+import { groupIncidents } from '../../../src/cluster/findings/incidentGroups';
+import { defaultRules } from '../../../src/cluster/findings/rules/rule';
+import type { LeftOutTime } from '../../../src/cluster/record/recordLog';
+import { atOnce } from '../../../src/log/collections/slices';
+import { hourSeconds, hourUsecs } from '../../../src/log/time/units';
+import { scriptedLogs, scriptStartUsecs } from '../../fixtures/cluster/scriptedLog';
+
+const [a, b] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb'] as const;
+
+/** Gives the command of an HSM in an hour: `-` for a missing event, and undefined for none. */
+type Story = (hsm: string, hour: number) => string | undefined;
+const logIn: Story = () => 'LOGIN bob';
+const endEarly: Story = (hsm, hour) => (hsm === 'a' && hour > 9 ? undefined : 'LOGIN bob');
+
+/** The logs of two HSMs for 24 hours. */
+function setOf(extra: Partial<NamedLog>, story = logIn): LogSet {
+  const lines = Array.from({ length: 24 }, (_, hour) =>
+    ['a', 'b'].flatMap((hsm) => {
+      const command = story(hsm, hour);
+      return command === undefined ? [] : `${hour * hourSeconds} ${hsm} ${hour + 1}.1 ${command}`;
+    }),
+  );
+  return new LogSet(
+    scriptedLogs(...lines.flat()).map(({ name, log }) => ({ name, log, ...extra })),
+  );
+}
+
+/** Leaves out some hours of the first HSM. */
+function leaveOut(cause: LeftOutTime['cause'], from: number, to: number): Partial<NamedLog> {
+  const toUsecs = (hour: number): number => scriptStartUsecs + hour * hourUsecs;
+  return { leftOut: [{ cause, hsm: a, from: toUsecs(from), to: toUsecs(to) }] };
+}
+
+const audit = (set: LogSet) => atOnce(auditLogs(set, defaultRules.rules));
+
+function listAccused(set: LogSet, rule: string): readonly string[] {
+  return audit(set).findings.flatMap((one) => (one.rule.id === rule ? one.hsms : []));
+}
+
+function describeEnd(set: LogSet): string {
+  return groupIncidents([], audit(set), () => 'then')[0]?.note ?? '';
+}
+
+async function renderReport(set: LogSet): Promise<string> {
+  const options = { format: 'md', nameOf: () => null, rulesFile: undefined, version: '1' } as const;
+  const bytes = await generateReportBytes(set, { ...options, verdict: audit(set) }, (steps) =>
+    Promise.resolve(atOnce(steps)),
+  );
+  return Buffer.from(bytes).toString();
+}
+
+describe('a log that is blind', () => {
+  const claims = [/has no gaps/, /none was created or deleted/];
+
+  it('differs from a whole one, of which the report and the state are certain', async () => {
+    const set = setOf({});
+    const report = await renderReport(set);
+    for (const claim of claims) assert.match(report, claim);
+    assert.equal(atOnce(buildStateAnswer(set)).state.blindCaveat, undefined);
+    assert.match(describeEnd(set), /^Nothing is failing/);
+  });
+
+  for (const [extra, reason] of [
+    [leaveOut('lapse', 9.5, 30), 'Some events expired before they were cached'],
+    [leaveOut('unfetched', 9.5, Infinity), 'Some of the time was not fetched'],
+    [leaveOut('unread', 9.5, Infinity), 'Some of the time was not read'],
+    [{ isPart: true }, 'Only a part of the logs is loaded'],
+  ] as const) {
+    it(`claims no absence in a report, in a state or at its end: “${reason}”`, async () => {
+      const set = setOf(extra, endEarly);
+      const report = await renderReport(set);
+      for (const claim of claims) assert.doesNotMatch(report, claim);
+      const { blindCaveat } = atOnce(buildStateAnswer(set)).state;
+      assert.equal(blindCaveat, `${reason}, so this may be incomplete.`);
+      assert.match(describeEnd(set), /^Unknown/);
+      assert.deepEqual(listAccused(set, 'hsm-silent'), []);
+    });
+  }
+
+  it('says that nothing is failing at the end of the loaded part, if only earlier time was not read', () => {
+    const set = setOf(leaveOut('unread', -5, 0));
+    assert.equal(describeEnd(set), 'Nothing is failing at the end of the loaded part, then.');
+  });
+
+  it('does not count 0 missing events for an HSM whose lapse has left no gap', async () => {
+    const lines = (await renderReport(setOf(leaveOut('lapse', 9.5, 30), endEarly))).split('\n');
+    const missingOf = (hsm: string) =>
+      lines
+        .find((line) => line.startsWith(`| ${hsm} `))
+        ?.split('|')
+        .at(-2)
+        ?.trim();
+    assert.deepEqual([missingOf(a), missingOf(b)], ['unknown', '0']);
+  });
+
+  it('excuses the gap of the HSM that was not fetched, but not another’s in the same time', () => {
+    const story: Story = (_, hour) => (hour === 5 ? '-' : 'LOGIN bob');
+    const set = setOf(leaveOut('unfetched', 4.5, 5.5), story);
+    assert.deepEqual(listAccused(set, 'events-missing'), [b]);
+  });
+
+  it('excuses no gap in events that another log has added after the end of a cache', () => {
+    const story: Story = (hsm, hour) => (hsm === 'a' && hour === 15 ? '-' : 'LOGIN bob');
+    const set = setOf(leaveOut('unfetched', 9.5, Infinity), story);
+    assert.deepEqual(listAccused(set, 'events-missing'), [a]);
+  });
+
+  it('is not blind after the end marker of an HSM that was not fetched again', () => {
+    const story: Story = (hsm, hour) =>
+      hsm === 'a' && hour === 9 ? 'END_MARKER_OPCODE' : endEarly(hsm, hour);
+    const set = setOf(leaveOut('unfetched', 9.5, Infinity), story);
+    assert.match(describeEnd(set), /^Nothing is failing/);
+  });
+
+  it('is not blind because a stream was deleted, but does not call its HSM silent too', () => {
+    const set = setOf(leaveOut('deleted-stream', 9, 30), endEarly);
+    assert.equal(audit(set).facts.blind.whyUnproven(), undefined);
+    assert.deepEqual(listAccused(set, 'hsm-silent'), []);
+    assert.deepEqual(listAccused(setOf({}, endEarly), 'hsm-silent'), [a]);
+  });
+});
