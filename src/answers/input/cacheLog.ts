@@ -4,11 +4,11 @@ import { basename } from 'node:path';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../../log/text/printable';
 import { OfflineArchive } from '../../sources/archive/offlineArchive';
-import { endOfTimeMs, formatIsoRange } from '../../sources/model/timeRange';
+import { formatIsoRange } from '../../sources/model/timeRange';
 import { archiveNotes, formatSecond, formatStreams } from './archiveNotes';
 import { ClientLineSplitter } from './clientLineSplitter';
 import { toFetchedBatches } from './fetchedBatch';
-import { listLostTimes, toUnfetchedTime } from './leftOut';
+import { listLostTimes, toCacheEnd, toUnfetchedTime } from './leftOut';
 import type { LogFile } from './logFile';
 import type { Note } from './note';
 
@@ -29,9 +29,7 @@ export async function openCacheLogs(
     leftOut: () => [
       ...listLostTimes(archive.report),
       ...archive.unfetched.map(({ stream, range }) => toUnfetchedTime(stream, range)),
-      ...archive.outdated.map(({ stream, timeMs }) =>
-        toUnfetchedTime(stream, { from: timeMs, to: endOfTimeMs }),
-      ),
+      ...Array.from(archive.lastReadings, ([stream, timeMs]) => toCacheEnd(stream, timeMs)),
     ],
     notes: () => [...fillingNotes(archive), ...archiveNotes(archive.report, true)],
     async *batches() {

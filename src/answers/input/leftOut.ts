@@ -14,6 +14,10 @@ export function toUnfetchedTime(stream: string, range: MsRange): LeftOutTime {
   return { cause: 'unfetched', hsm: stream, ...toUsecsRange(range) };
 }
 
+export function toCacheEnd(stream: string, readAtMs: number): LeftOutTime {
+  return { cause: 'cache-end', hsm: stream, from: msToUsecs(readAtMs), to: Infinity };
+}
+
 /** The times whose events were gone before `--cache` could fetch them. */
 export function listLostTimes({ lapses, deleted }: ArchiveReport): readonly LeftOutTime[] {
   const deletions = deleted.map(({ stream, lastEventTime, seenAtMs }): LeftOutTime => ({

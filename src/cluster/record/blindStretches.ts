@@ -38,6 +38,8 @@ export interface BlindStretch extends UsecsRange {
   readonly cause: BlindCause;
   /** For a lapse: the gap that it lies in. It leaves none if its HSM then restarted or ended. */
   readonly gap?: HsmGap | undefined;
+  /** Whether all logs end soon after it begins. It then only keeps its HSM from being called silent. */
+  readonly isBrief?: boolean;
 }
 
 /**
@@ -49,7 +51,7 @@ export interface BlindStretch extends UsecsRange {
 export type Whose = readonly Pick<Hsm, 'name'>[] | 'every HSM' | 'any HSM';
 
 /** What the events of a record show. */
-interface ReplayedHsms {
+export interface ReplayedHsms {
   readonly hsms: readonly Hsm[];
   readonly gaps: readonly HsmGap[];
   readonly firstUsecs: number;
@@ -75,15 +77,15 @@ export class BlindStretches {
 
   constructor(
     private readonly record: ReplayedHsms,
-    stretches: readonly BlindStretch[],
+    private readonly given: readonly BlindStretch[],
   ) {
     this.stretches = Object.keys(causes).flatMap((cause) =>
-      stretches.filter((one) => one.cause === cause),
+      given.filter((one) => one.cause === cause && one.isBrief !== true),
     );
     this.readable = this.stretches.filter(({ cause }) => causes[cause] === 'readable');
     this.unloaded = new UnreadTimes(this.readable);
     this.holes = new UnreadTimes(this.stretches.filter(isHole), this.readable.length > 0);
-    this.isPart = stretches.some(({ cause }) => cause === 'part' || cause === 'unread');
+    this.isPart = given.some(({ cause }) => cause === 'part' || cause === 'unread');
     this.unreadFromUsecs = this.causedBy('unfetched').reduce(
       (first, { hsm, from }) => (hsm === undefined ? Math.min(first, from) : first),
       Infinity,
@@ -119,9 +121,9 @@ export class BlindStretches {
     );
   }
 
-  /** The `holes` that concern one HSM alone. */
+  /** The `holes` that concern one HSM alone, even brief ones. */
   holesOf(hsm: string): readonly UsecsRange[] {
-    return this.stretches.filter((one) => isHole(one) && one.hsm === hsm);
+    return this.given.filter((one) => isHole(one) && one.hsm === hsm);
   }
 
   /** The parts of `holes` in which no HSM has an unbroken log, for what every HSM logs. */

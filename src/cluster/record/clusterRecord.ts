@@ -161,7 +161,7 @@ export class ClusterRecord {
   get blind(): BlindStretches {
     return (this.cachedBlind ??= new BlindStretches(this, [
       ...this.hsms.flatMap(findUnnumberedStretches),
-      ...findLeftOutStretches(this.logs, this.hsms, this.gaps),
+      ...findLeftOutStretches(this),
     ]));
   }
 

@@ -2,11 +2,15 @@
 import { groupBy } from '../../log/collections/maps';
 import { isHsmName } from '../../log/syntax/hsmId';
 import { hourUsecs } from '../../log/time/units';
-import type { BlindStretch } from './blindStretches';
-import type { LeftOutTime, RecordLog } from './recordLog';
+import type { BlindStretch, ReplayedHsms } from './blindStretches';
+import { type LeftOutTime, logOf, type RecordLog } from './recordLog';
 import type { Hsm, HsmGap } from './tables/hsms';
 
+type ReplayedLogs = ReplayedHsms & { readonly logs: readonly RecordLog[] };
+
 const always = { from: -Infinity, to: Infinity };
+/** Even one run reads its streams one after the other, and the clocks of the HSMs differ from CloudWatch's. */
+const maxBriefUsecs = hourUsecs;
 
 /** Each time once, although every log of a log group has those of all its streams. */
 export function listLeftOutTimes(logs: readonly RecordLog[]): readonly LeftOutTime[] {
@@ -15,17 +19,15 @@ export function listLeftOutTimes(logs: readonly RecordLog[]): readonly LeftOutTi
   return Array.from(same.values(), ([time]) => time);
 }
 
-export function findLeftOutStretches(
-  logs: readonly RecordLog[],
-  hsms: readonly Hsm[],
-  gaps: readonly HsmGap[],
-): readonly BlindStretch[] {
+export function findLeftOutStretches(record: ReplayedLogs): readonly BlindStretch[] {
+  const { logs, hsms, gaps } = record;
   const stretches = listLeftOutTimes(logs).flatMap((time): BlindStretch | [] => {
     const { cause, hsm: name, from, to } = time;
     // A deletion is reported as such. As a blind stretch, it would weaken the rules for whoever made it.
     if (cause === 'deleted-stream') return [];
-    if (name === undefined) return { cause, from, to };
     const hsm = hsms.find((one) => one.name === name);
+    if (cause === 'cache-end') return hsm ? placeCacheEnd(time, hsm, record) : [];
+    if (name === undefined) return { cause, from, to };
     if (hsm === undefined && !isHsmName(name)) return [];
     return cause === 'lapse' ? placeLapse(time, hsm, gaps) : limitToHsm({ ...time, cause }, hsm);
   });
@@ -42,6 +44,14 @@ function limitToHsm(stretch: BlindStretch, hsm: Hsm | undefined): BlindStretch |
   const from = stretch.to === Infinity ? Math.max(stretch.from, hsm.lastUsecs + 1) : stretch.from;
   const to = Math.min(stretch.to, hsm.endedUsecs ?? Infinity);
   return from < to ? { ...stretch, from, to } : [];
+}
+
+/** If another log has later events of the HSM, the end of the cache does not count. */
+function placeCacheEnd({ from }: LeftOutTime, hsm: Hsm, record: ReplayedLogs): BlindStretch | [] {
+  const { leftOut = [] } = record.logs[logOf(hsm.lastEvent)] ?? {};
+  if (!leftOut.some((one) => one.hsm === hsm.name && one.from === from)) return [];
+  const isBrief = record.lastUsecs < Math.max(from, hsm.lastUsecs) + maxBriefUsecs;
+  return limitToHsm({ cause: 'unfetched', hsm: hsm.name, from, to: Infinity, isBrief }, hsm);
 }
 
 function placeLapse(

@@ -44,8 +44,12 @@ export function countRepeatsBefore({ repeats = new Set() }: RecordLog, end: numb
 
 /** A time whose events, if there were any, are known not to have been read. Unix µs, by CloudWatch's clock. */
 export interface LeftOutTime extends UsecsRange {
-  /** See `BlindCause`. A deleted stream may have had more events than were cached. */
-  readonly cause: 'unread' | 'unfetched' | 'lapse' | 'deleted-stream';
+  /**
+   * See `BlindCause`, and:
+   * - `cache-end`: the time since a cached stream was last read
+   * - `deleted-stream`: it may have had more events than were cached
+   */
+  readonly cause: 'unread' | 'unfetched' | 'lapse' | 'cache-end' | 'deleted-stream';
   /** Undefined if it concerns the whole cluster. */
   readonly hsm?: string;
   /** For a lapse: the middle of the gap that it has left, if there is one. */

@@ -17,8 +17,8 @@ import { createOverlayFiles } from './overlayFiles';
 /** The cached streams of one log group. The other members are set before the first event is yielded. */
 export class OfflineArchive {
   readonly report = new ArchiveReport();
-  /** When each stream was last read, through any endpoint. Unix ms. */
-  private readonly lastReadings = new Map<string, number>();
+  /** When each stream was last read, through any endpoint. Unix ms. Deleted streams are left out. */
+  readonly lastReadings = new Map<string, number>();
   /** The times before a stream's last reading that an interrupted run did not fetch. */
   readonly unfetched: { readonly stream: string; readonly range: MsRange }[] = [];
   private readonly labels = new Map<string, StreamLabel | undefined>();
@@ -41,7 +41,7 @@ export class OfflineArchive {
     return times.reduce((one, other) => Math.max(one, other), 0);
   }
 
-  /** The streams that were last read well before that, and when. Deleted streams are left out. */
+  /** The streams that were last read well before that, and when. */
   get outdated(): readonly { readonly stream: string; readonly timeMs: number }[] {
     const limitMs = this.filledUntilMs - settleMs;
     const all = Array.from(this.lastReadings, ([stream, timeMs]) => ({ stream, timeMs }));

@@ -5,6 +5,7 @@ import { auditLogs } from '../../../src/answers/questions/audit';
 import { generateReportBytes } from '../../../src/answers/questions/report';
 import { buildStateAnswer } from '../../../src/answers/questions/state';
 import { groupIncidents } from '../../../src/cluster/findings/incidentGroups';
+import { readRules } from '../../../src/cluster/findings/rules/readRules';
 import { defaultRules } from '../../../src/cluster/findings/rules/rule';
 import type { LeftOutTime } from '../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../src/log/collections/slices';
@@ -116,6 +117,41 @@ describe('a log that is blind', () => {
       hsm === 'a' && hour === 9 ? 'END_MARKER_OPCODE' : endEarly(hsm, hour);
     const set = setOf(leaveOut('unfetched', 9.5, Infinity), story);
     assert.match(describeEnd(set), /^Nothing is failing/);
+  });
+
+  it('is blind after the end of a cached stream, if other logs go on for hours', () => {
+    const set = setOf(leaveOut('cache-end', 9.5, Infinity), endEarly);
+    assert.match(describeEnd(set), /^Unknown/);
+    assert.deepEqual(listAccused(set, 'hsm-silent'), []);
+  });
+
+  it('finds the silence of an HSM that began long before the end of its cached stream', () => {
+    const set = setOf(leaveOut('cache-end', 22.5, Infinity), endEarly);
+    assert.deepEqual(listAccused(set, 'hsm-silent'), [a]);
+  });
+
+  it('finds a silence at the end of a file that goes on after a cache', () => {
+    const [cached] = setOf(leaveOut('cache-end', 5.5, Infinity), (hsm, hour) =>
+      hour > 5 ? undefined : logIn(hsm, hour),
+    ).logs;
+    const set = new LogSet([cached!, ...setOf({}, endEarly).logs]);
+    assert.deepEqual(listAccused(set, 'hsm-silent'), [a]);
+  });
+
+  it('doubts nothing but a short silence if a cached stream ends within an hour of the others', () => {
+    const lines = Array.from({ length: 60 }, (_, minute) =>
+      (minute < 10 ? ['a', 'b'] : ['b']).map(
+        (hsm) => `${minute * 60} ${hsm} ${minute + 1}.1 LOGIN bob`,
+      ),
+    );
+    const rules = readRules(JSON.stringify({ thresholds: { silenceLength: '10m' } }));
+    const judge = (extra: Partial<NamedLog>) => {
+      const logs = scriptedLogs(...lines.flat()).map(({ name, log }) => ({ name, log, ...extra }));
+      const { findings, facts } = atOnce(auditLogs(new LogSet(logs), rules));
+      return [findings.some(({ rule }) => rule.id === 'hsm-silent'), facts.blind.whyUnproven()];
+    };
+    assert.deepEqual(judge({}), [true, undefined]);
+    assert.deepEqual(judge(leaveOut('cache-end', 0.16, Infinity)), [false, undefined]);
   });
 
   it('is not blind because a stream was deleted, but does not call its HSM silent too', () => {

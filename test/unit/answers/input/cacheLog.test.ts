@@ -4,6 +4,7 @@ import * as path from 'node:path';
 import { FileReading } from '../../../../src/answers/loaders/fileReading';
 import { cacheFolder } from '../../../../src/sources/files/pathNames';
 import { zipOf } from '../../../fixtures/archives';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { numberedEvent } from '../../../fixtures/clusterTab';
 import { projectRoot } from '../../../host/projectPaths';
 import { temporaryFolder, type TemporaryFolder } from '../../../host/temporaryFolder';
@@ -145,6 +146,20 @@ describe('a cache as an input', () => {
     assert.deepEqual([(await decodeAndCount()).events, (await decodeAndCount()).code], [5, 0]);
     fs.writeFileSync(path.join(folder.path, 'hsm-b.log'), numberedEvent(1e12, 0).message);
     assert.equal((await decodeAndCount()).events, 1);
+  });
+
+  it('calls no cached HSM silent for the time of a later file', async () => {
+    addFixture('cache-0.4.0');
+    const afterFillingUsecs = Date.UTC(2027, 0, 1) * 1000;
+    const later = path.join(folder.path, 'hsm-bbbbbbbbbbb.log');
+    const script = Array.from(
+      { length: 9 },
+      (_, hour) => `${hour * 3600} b ${hour + 1}.1 LOGIN bob`,
+    );
+    fs.writeFileSync(later, [...scriptedTexts(script, afterFillingUsecs).values()].join(''));
+    const { stdout } = await runOnDisk(['audit', path.join(folder.path, cacheFolder), later]);
+    assert.doesNotMatch(stdout, /\[[^\]]*hsm-silent/);
+    assert.match(stdout, /Some of the time was not fetched/);
   });
 
   const addTicket = (): string => {
