@@ -19,14 +19,14 @@ const causes = {
   'no-sequence': 'unknown',
   /** The events expired before a cache had fetched them. */
   lapse: 'gone',
+  /** A fetch failed, or a cache was not brought up to date. */
+  unfetched: 'readable',
   /** A file could not be read in full, and may be the log of another HSM. */
   'unread-file': 'elsewhere',
   /** A log is an excerpt, or only the newest events of its stream. */
   part: 'elsewhere',
   /** The explorer has not read the time, or has only searched it. */
   unread: 'readable',
-  /** A fetch failed, or a cache was not brought up to date. */
-  unfetched: 'readable',
 } as const;
 
 export type BlindCause = keyof typeof causes;
@@ -74,6 +74,7 @@ export class BlindStretches {
   private readonly stretches: readonly BlindStretch[];
   private readonly readable: readonly BlindStretch[];
   private witnessed: UnreadTimes | undefined;
+  private unwitnessed: UnreadTimes | undefined;
 
   constructor(
     private readonly record: ReplayedHsms,

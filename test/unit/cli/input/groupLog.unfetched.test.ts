@@ -48,4 +48,10 @@ describe('the audit of a log group whose fetch fails halfway @slow', () => {
       assert.doesNotMatch(stdout, /\[[^\]]*(?:events-missing|hsm-silent|routine-stopped)/);
     });
   }
+
+  it('names the fetch, and no file, as the reason why a state may be incomplete', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents', after: 12 });
+    const { stdout } = await runCommand(['state', group], {}, { identify: () => undefined });
+    assert.match(stdout, /Some of the time was not fetched, so this may be incomplete/);
+  });
 });
