@@ -129,9 +129,9 @@ export class BlindStretches {
 
   /** The parts of `holes` in which no HSM has an unbroken log, for what every HSM logs. */
   get holesOfAllHsms(): UnreadTimes {
-    return new UnreadTimes(
+    return (this.unwitnessed ??= new UnreadTimes(
       this.holes.ranges.flatMap(({ from, to }) => this.findUnwitnessed(from, to)),
-    );
+    ));
   }
 
   /**

@@ -12,7 +12,7 @@ export function findLockouts(facts: RecordFacts, timesUsecs: ReadonlyMap<string,
     // The time that was not read may have a reset or a login.
     const since = Math.max(
       resets.findLast((time) => time <= at) ?? -Infinity,
-      facts.unread.readSinceUsecs(at),
+      facts.blind.holesOfAllHsms.readSinceUsecs(at),
     );
     const isRefuted = nextLogin < (resets.find((time) => time > at) ?? Infinity);
     const own = isRefuted ? [] : attempts.filter(({ timeUsecs }) => timeUsecs > since);

@@ -1,6 +1,7 @@
 /** Finds a login that lasts far longer than any before. */
 import * as l10n from '@vscode/l10n';
 import { formatInteger } from '../../../../log/text/quantities';
+import type { RecordFacts } from '../../activity/recordFacts';
 import type { LoginRow } from '../../activity/tables/loginTable';
 import { describeClause, type Wording } from '../../activity/wording';
 import { formatLength, formatName } from '../../../phrases';
@@ -36,7 +37,7 @@ export const longLogins: Detector<LoginRow> = {
           longest = Math.max(longest, Math.min(untilUsecs ?? time, facts.endUsecs) - time);
           return;
         }
-        if (measured >= limit && facts.lacksEvents(time, time + measured)) return;
+        if (measured >= limit && mayHaveLeft(facts, time, time + measured, leftUsecs)) return;
         const days =
           measured >= limit && ended >= longLoginCount ? countDays(times.subarray(0, at)) : 0;
         const login = days >= pastDays ? logins.loginRowAt(at) : undefined;
@@ -81,4 +82,15 @@ function formatUsualStay(logins: number, longest: number): string {
     formatInteger(logins),
     formatLength(longest, 'up'),
   );
+}
+
+/** Only one HSM logs a logout. But if the log has one, another before it would need a login, which all HSMs log. */
+function mayHaveLeft(
+  facts: RecordFacts,
+  from: number,
+  to: number,
+  leftUsecs: number | undefined,
+): boolean {
+  const holes = leftUsecs === undefined ? facts.blind.holes : facts.blind.holesOfAllHsms;
+  return facts.gapsBetween(from, to).length > 0 || holes.overlaps(from, to);
 }

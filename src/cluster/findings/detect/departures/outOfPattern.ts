@@ -76,7 +76,8 @@ function readWrappingValue(event: EventRef, time: number, facts: RecordFacts): n
   const isAtEdge = [0, table.length - 1].some(
     (row) => Math.abs(table.timeUsecs(row) - time) <= wrapDelayUsecs,
   );
-  return isAtEdge || facts.lacksEvents(time, time + wrapDelayUsecs) ? none : unnamed;
+  const mayBeLost = isAtEdge || facts.lacksEvents(time, time + wrapDelayUsecs, facts.hsmOf(event));
+  return mayBeLost ? none : unnamed;
 }
 
 function* findNewWrappingKeys(activity: Activity, context: AuditContext): DetectorRun<Outlier> {

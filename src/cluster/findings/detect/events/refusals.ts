@@ -130,7 +130,8 @@ export function* findRefusalSeries(
 
 /** A user's last login in the time that was read, or -Infinity. One that a search has found ends no failure. */
 export function findLastReadLoginUsecs(user: string, { history, facts }: AuditContext): number {
-  return history.logins.get(user)?.times.findLast((time) => !facts.unread.has(time)) ?? -Infinity;
+  const unread = facts.blind.holesOfAllHsms;
+  return history.logins.get(user)?.times.findLast((time) => !unread.has(time)) ?? -Infinity;
 }
 
 /**
@@ -143,7 +144,7 @@ function findRestStart(
   context: AuditContext,
 ): number | undefined {
   const { refusalsWithoutLogin, habitOccasions } = context.thresholds;
-  const { unread } = context.facts;
+  const unread = context.facts.blind.holesOfAllHsms;
   const unresolved = refusals.filter(({ timeUsecs }) => timeUsecs > lastLogin);
   const runs = splitRuns(unresolved, dayUsecs);
   const recent =
@@ -157,16 +158,17 @@ function findRestStart(
 }
 
 /**
- * Whether the next failure of a series is not yet overdue at the end of the period, going by the time that was read.
+ * Whether the next failure of a series is not yet overdue at the end of the period, going by the time in which any HSM was read.
  * @param hasSucceeded whether a success has followed, which may be that of another client
  * @param isLast false if another series of the same failure has followed
  */
 export function isStillGoing(
   rows: readonly Timed[],
   hasSucceeded: boolean,
-  { facts: { unread }, horizonUsecs, thresholds }: AuditContext,
+  { facts, horizonUsecs, thresholds }: AuditContext,
   isLast = true,
 ): boolean {
+  const unread = facts.blind.holesOfAllHsms;
   const lastPause = lengthOf(rows.slice(-2));
   const due =
     thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));

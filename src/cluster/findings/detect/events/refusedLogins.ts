@@ -246,7 +246,7 @@ function classifySeries(series: RefusalSeries, context: AuditContext) {
   const { rows, isOngoing, nextLogin } = series;
   const isDown = isOutage(series, context) && context.rule('refused-logins') !== undefined;
   // A search that has found a login may have left out the refusals after it.
-  const mayGoOn = isOngoing && context.facts.unread.has(nextLogin?.timeUsecs ?? NaN);
+  const mayGoOn = isOngoing && context.facts.blind.holesOfAllHsms.has(nextLogin?.timeUsecs ?? NaN);
   const isResolved = endsInLogin(series, context) && !isDown && !mayGoOn;
   const success = findSuccess(series, context);
   const guessCount = success?.refusals.length ?? 0;
@@ -351,7 +351,7 @@ function findSuccess(series: RefusalSeries, context: AuditContext): Success | un
   const runs = isBack
     ? [rows]
     : groupBy(rows, ({ timeUsecs }) => logins?.loginAfter(timeUsecs)?.timeUsecs).values();
-  const { unread } = context.facts;
+  const unread = context.facts.blind.holesOfAllHsms;
   const all = [...runs].flatMap((run) => {
     const login = logins?.loginAfter(endUsecsOf(run));
     if (login === undefined || (!isBack && login.timeUsecs === nextLogin?.timeUsecs)) return [];
