@@ -16,7 +16,7 @@ import type { KnownStream } from '../../sources/model/logGroup';
 import { allTime } from '../../sources/model/timeRange';
 import { type MsRange, usecsToMs } from '../../log/time/units';
 import { archiveNotes } from '../../answers/input/archiveNotes';
-import { listLostTimes, toUnfetchedTime } from '../../answers/input/leftOut';
+import { listLostTimes, toCacheEnd, toUnfetchedTime } from '../../answers/input/leftOut';
 import { type Note, noteText } from '../../answers/input/note';
 import {
   type ExpiringLog,
@@ -76,6 +76,7 @@ export function openGroupLog(
 ): ExpiringLog {
   let source: LogSource | undefined;
   let fetched: GroupFetch | undefined;
+  let wholeStreams: readonly KnownStream[] = [];
   let emptyStreams: readonly KnownStream[] | undefined;
   const isPartial = (options.period ?? options.last) !== undefined;
   const asksTrail = args.values['no-cloudtrail'] !== true;
@@ -98,6 +99,7 @@ export function openGroupLog(
     leftOut: () => [
       ...(fetched !== undefined && 'report' in fetched ? listLostTimes(fetched.report) : []),
       ...(fetched?.unread ?? []).map(({ stream, range }) => toUnfetchedTime(stream.name, range)),
+      ...wholeStreams.map((stream) => toCacheEnd(stream.name, Infinity)),
     ],
     emptyStreams: () => emptyStreams,
     notes: () => (fetched === undefined ? [] : omissionNotes(name, fetched)),
@@ -150,7 +152,9 @@ export function openGroupLog(
         if (fetched.unread.length > 0) throw new UnfetchedParts(unreadMessages(fetched.unread));
         if (seen.size === 0) await explain(Infinity);
         signal.throwIfAborted();
-        if (!isPartial) emptyStreams = streams.filter((stream) => !seen.has(stream.name));
+        if (isPartial) return;
+        wholeStreams = streams;
+        emptyStreams = streams.filter((stream) => !seen.has(stream.name));
       } catch (error) {
         if (mayBePath && !signal.aborted)
           printNote(

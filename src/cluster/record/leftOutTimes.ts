@@ -21,12 +21,18 @@ export function listLeftOutTimes(logs: readonly RecordLog[]): readonly LeftOutTi
 
 export function findLeftOutStretches(record: ReplayedLogs): readonly BlindStretch[] {
   const { logs, hsms, gaps } = record;
-  const stretches = listLeftOutTimes(logs).flatMap((time): BlindStretch | [] => {
+  const times = listLeftOutTimes(logs);
+  const ends = times
+    .filter(({ cause }) => cause === 'cache-end')
+    .sort((one, other) => one.from - other.from);
+  const lastEnds = new Map(ends.map((end) => [end.hsm, end]));
+  const stretches = times.flatMap((time): BlindStretch | [] => {
     const { cause, hsm: name, from, to } = time;
     // A deletion is reported as such. As a blind stretch, it would weaken the rules for whoever made it.
     if (cause === 'deleted-stream') return [];
     const hsm = hsms.find((one) => one.name === name);
-    if (cause === 'cache-end') return hsm ? placeCacheEnd(time, hsm, record) : [];
+    if (cause === 'cache-end')
+      return hsm && lastEnds.get(name) === time ? placeCacheEnd(time, hsm, record) : [];
     if (name === undefined) return { cause, from, to };
     if (hsm === undefined && !isHsmName(name)) return [];
     return cause === 'lapse' ? placeLapse(time, hsm, gaps) : limitToHsm({ ...time, cause }, hsm);
@@ -46,10 +52,10 @@ function limitToHsm(stretch: BlindStretch, hsm: Hsm | undefined): BlindStretch |
   return from < to ? { ...stretch, from, to } : [];
 }
 
-/** If another log has later events of the HSM, the end of the cache does not count. */
+/** If a file has later events of the HSM, the end of the cache does not count. */
 function placeCacheEnd({ from }: LeftOutTime, hsm: Hsm, record: ReplayedLogs): BlindStretch | [] {
   const { leftOut = [] } = record.logs[logOf(hsm.lastEvent)] ?? {};
-  if (!leftOut.some((one) => one.hsm === hsm.name && one.from === from)) return [];
+  if (!leftOut.some((one) => one.hsm === hsm.name && one.cause === 'cache-end')) return [];
   const isBrief = record.lastUsecs < Math.max(from, hsm.lastUsecs) + maxBriefUsecs;
   return limitToHsm({ cause: 'unfetched', hsm: hsm.name, from, to: Infinity, isBrief }, hsm);
 }

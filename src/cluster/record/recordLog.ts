@@ -46,7 +46,8 @@ export function countRepeatsBefore({ repeats = new Set() }: RecordLog, end: numb
 export interface LeftOutTime extends UsecsRange {
   /**
    * See `BlindCause`, and:
-   * - `cache-end`: the time since a cached stream was last read
+   * - `cache-end`: the time since a cached stream was last read. The latest counts, and a stream that was fetched up to
+   *   the present gives Infinity.
    * - `deleted-stream`: it may have had more events than were cached
    */
   readonly cause: 'unread' | 'unfetched' | 'lapse' | 'cache-end' | 'deleted-stream';

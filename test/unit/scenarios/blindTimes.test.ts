@@ -138,6 +138,15 @@ describe('a log that is blind', () => {
     assert.deepEqual(listAccused(set, 'hsm-silent'), [a]);
   });
 
+  it('finds a silence after the end of a cache, if a newer cache or the log group has that time', () => {
+    const older = setOf(leaveOut('cache-end', 9.5, Infinity), endEarly).logs;
+    for (const end of [23.5, Infinity]) {
+      const newer = setOf(leaveOut('cache-end', end, Infinity), endEarly).logs;
+      assert.deepEqual(listAccused(new LogSet([...older, ...newer]), 'hsm-silent'), [a]);
+      assert.deepEqual(listAccused(new LogSet([...newer, ...older]), 'hsm-silent'), [a]);
+    }
+  });
+
   it('doubts nothing but a short silence if a cached stream ends within an hour of the others', () => {
     const lines = Array.from({ length: 60 }, (_, minute) =>
       (minute < 10 ? ['a', 'b'] : ['b']).map(
