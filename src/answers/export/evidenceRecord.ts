@@ -7,7 +7,7 @@ import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { HsmGap } from '../../cluster/record/tables/hsms';
 import { logOf } from '../../cluster/record/recordLog';
 import { isoMicroseconds } from '../../log/time/moments';
-import type { UsecsRange } from '../../log/time/units';
+import { msToUsecs, type UsecsRange } from '../../log/time/units';
 import type { EvidenceGap, EvidenceSource } from './manifest';
 import { formatHex } from '../../log/text/exactNumber';
 import { type AuditOptions, auditWithHsmList } from '../questions/audit';
@@ -46,7 +46,9 @@ export function assessCompleteness(
     return logs.includes(logOf(gap.before)) && !(isPart && isBefore === true);
   });
   const isComplete = complete && gaps.length === 0;
-  const isBlind = record?.blind.whyUnproven(-Infinity, Infinity, record.hsms) !== undefined;
+  const from = range?.from === undefined ? -Infinity : msToUsecs(Date.parse(range.from));
+  const to = range?.to === undefined ? Infinity : msToUsecs(Date.parse(range.to));
+  const isBlind = record?.blind.whyUnproven(from, to - 1, record.hsms) !== undefined;
   return {
     complete: isComplete === true && isBlind ? undefined : isComplete,
     ...(gaps.length > 0 && { gaps: gaps.map(gapFacts) }),

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { assessCompleteness } from '../../../src/answers/export/evidenceRecord';
+import type { SourceRange } from '../../../src/answers/export/manifest';
 import type { NamedLog } from '../../../src/answers/input/namedLog';
 import { LogSet } from '../../../src/answers/logSet/logSet';
 import { auditLogs } from '../../../src/answers/questions/audit';
@@ -9,7 +11,7 @@ import { readRules } from '../../../src/cluster/findings/rules/readRules';
 import { defaultRules } from '../../../src/cluster/findings/rules/rule';
 import type { LeftOutTime } from '../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../src/log/collections/slices';
-import { hourSeconds, hourUsecs } from '../../../src/log/time/units';
+import { hourSeconds, hourUsecs, usecsToMs } from '../../../src/log/time/units';
 import { scriptedLogs, scriptStartUsecs } from '../../fixtures/cluster/scriptedLog';
 
 const [a, b] = ['hsm-aaaaaaaaaaa', 'hsm-bbbbbbbbbbb'] as const;
@@ -87,6 +89,17 @@ describe('a log that is blind', () => {
   it('says that nothing is failing at the end of the loaded part, if only earlier time was not read', () => {
     const set = setOf(leaveOut('unread', -5, 0));
     assert.equal(describeEnd(set), 'Nothing is failing at the end of the loaded part, then.');
+  });
+
+  it('calls the evidence of a time range complete, if only time outside it was not read', () => {
+    const record = atOnce(setOf(leaveOut('unread', -5, 0)).record());
+    const from = new Date(usecsToMs(scriptStartUsecs)).toISOString();
+    const assess = (range?: SourceRange) =>
+      assessCompleteness(record, [0], { complete: true, ...(range && { range }) }).complete;
+    assert.deepEqual(
+      [assess({ from }), assess({ to: from }), assess()],
+      [true, undefined, undefined],
+    );
   });
 
   it('does not count 0 missing events for an HSM whose lapse has left no gap', async () => {
