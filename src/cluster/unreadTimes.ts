@@ -50,6 +50,12 @@ export class UnreadTimes {
       .filter(({ from, to }) => from < to);
   }
 
+  /** How much of a range was read, in µs. */
+  readLength(fromUsecs: number, toUsecs: number): number {
+    if (this.isEmpty) return toUsecs - fromUsecs;
+    return this.readParts(fromUsecs, toUsecs).reduce((sum, { from, to }) => sum + to - from, 0);
+  }
+
   /** The longest part of a range that was read without a break, in µs. */
   longestReadPart(fromUsecs: number, toUsecs: number): number {
     if (this.isEmpty) return Math.max(0, toUsecs - fromUsecs);

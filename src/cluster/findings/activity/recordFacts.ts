@@ -173,6 +173,11 @@ export class RecordFacts {
     return this.blind.holes;
   }
 
+  /** Whether a sentence may give a total for the whole log, up to the end of the period. */
+  get showsTotals(): boolean {
+    return this.blind.whyUnproven(-Infinity, this.endUsecs) === undefined;
+  }
+
   /** See `BlindStretches.isPart`. */
   get isPart(): boolean {
     return this.blind.isPart;

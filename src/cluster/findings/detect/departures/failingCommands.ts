@@ -83,7 +83,7 @@ export const failingCommands: Detector<ActionRow> = {
 function formatFailingDays(activity: Activity, context: AuditContext): string {
   const length = formatLength(context.length);
   const days = countDays(activity.times);
-  if (!context.facts.unread.isEmpty)
+  if (!context.facts.showsTotals)
     return days === 1 ? '' : l10n.t('This failure occurred on at least {0} days.', days);
   return days === 1
     ? l10n.t('In {0}, this failure occurred on no other day.', length)

@@ -14,7 +14,7 @@ export interface NewValue {
   /** How many acts came before it, and on how many days. */
   readonly earlier: number;
   readonly days: number;
-  /** For a value that is used again: how long it had been unused, in µs. */
+  /** For a value that is used again: how long it had been unused in the time that was read, in µs. */
   readonly pause: number | undefined;
   /** Whether it went on to be used on enough days to be part of the routine. */
   readonly isAdopted: boolean;
@@ -45,6 +45,7 @@ export function* findNewValues(
 ): Steps<readonly NewValue[]> {
   const { occasionPause, retiredAfter, pauseFactor, routineDays } = context.thresholds;
   const { times } = activity;
+  const { unread } = context.facts;
   const uses = new Map<number, Use>();
   const starts: { use: Use; time: number; indexes: number[]; pause: number | undefined }[] = [];
   yield* eachInSteps(times.length, (at) => {
@@ -53,17 +54,18 @@ export function* findNewValues(
     if (value < 0) return;
     let use = uses.get(value);
     const pause = time - (use?.last ?? time);
+    const unused = unread.readLength(time - pause, time);
     // The routine must have gone on in the meantime, with other values.
     const isBack =
       use !== undefined &&
-      pause >= Math.max(retiredAfter, pauseFactor * use.longestPause) &&
+      unused >= Math.max(retiredAfter, pauseFactor * use.longestPause) &&
       countDays(times.subarray(activity.indexAt(use.last + dayUsecs), at), routineDays + 1) >
         routineDays;
     if (use === undefined || isBack) {
       use ??= { first: at, began: time, last: time, longestPause: 0, days: 1, open: undefined };
       uses.set(value, use);
       use.open = [];
-      starts.push({ use, time, indexes: use.open, pause: isBack ? pause : undefined });
+      starts.push({ use, time, indexes: use.open, pause: isBack ? unused : undefined });
     } else if (pause > occasionPause || time - (times[use.open?.[0] ?? 0] ?? 0) >= dayUsecs)
       use.open = undefined;
     use.open?.push(at);

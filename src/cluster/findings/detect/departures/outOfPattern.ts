@@ -14,6 +14,7 @@ import { keyRules, ruleForAct } from '../../activity/actRules';
 import type { ActionRow } from '../../activity/tables/actionTable';
 import { formatLength } from '../../../phrases';
 import { dayOf, eachInSteps, startUsecsOf, itemTimesUsecs } from '../../../series';
+import type { UnreadTimes } from '../../../unreadTimes';
 import type { Detection, Detector, DetectorRun } from '../detector';
 import { findNewValues, type NewValue } from './newValues';
 
@@ -120,7 +121,7 @@ function* findNewWrappingKeys(activity: Activity, context: AuditContext): Detect
     yield {
       ...odd,
       lowered: [isRotation ? 'rotation' : isFew && 'few'],
-      why: (rows) => formatUsualWrapping(activity, newValue, values, rows),
+      why: (rows) => formatUsualWrapping(activity, newValue, values, rows, facts.unread),
     };
   }
 }
@@ -131,9 +132,14 @@ function formatUsualWrapping(
   newValue: NewValue,
   values: Int32Array,
   rows: readonly ActionRow[],
+  unread: UnreadTimes,
 ): string {
+  const limit = (phrase: string): string => unread.limit(phrase, -Infinity, startUsecsOf(rows));
   if (newValue.pause !== undefined)
-    return l10n.t('This wrapping key had not been used for {0}.', formatLength(newValue.pause));
+    return l10n.t(
+      'This wrapping key had not been used for {0}.',
+      limit(formatLength(newValue.pause)),
+    );
   const earlier = formatInteger(newValue.earlier);
   const before = values.subarray(0, newValue.earlier);
   const named = before.filter((value) => value !== none && value !== unnamed).length;
@@ -141,7 +147,7 @@ function formatUsualWrapping(
     return l10n.t('The log names no wrapping key for the earlier exports, {0} in all.', earlier);
   const share =
     named === before.length
-      ? l10n.t('All {0} earlier exports', earlier)
+      ? limit(l10n.t('All {0} earlier exports', earlier))
       : l10n.t('The {0} earlier exports whose wrapping key the log shows', formatInteger(named));
   const keys = newValue.usual().flatMap((at) => activity.rowAt(at).labelledWrappingKey ?? []);
   const past =

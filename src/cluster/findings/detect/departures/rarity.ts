@@ -21,24 +21,29 @@ export function formatRarity(activity: Activity, count: number, context: AuditCo
   }
   if (activity.knownBy === 'connection')
     return l10n.t('The log does not show who this was, so it cannot tell whether this is routine.');
-  const length = formatLength(context.length);
-  const days = countDays(activity.times);
-  const action = `${formatSubject(activity)} ${formatActivity(activity, 'past')}`;
-  const rarity =
-    count === activity.count
-      ? l10n.t('In {0} of log, this is the only time that {1}.', length, action)
-      : days === 1
-        ? l10n.t('In {0} of log, this is the only day on which {1}.', length, action)
-        : l10n.t('In {0} of log, {1} on only {2} days.', length, action, days);
   const own = context
     .activitiesOf(activity.subject)
     .filter((one) => one.subject !== undefined && one.object.endsWith('keys'))
     .filter((one) => context.isRoutine(context.withoutIncidentLogins(one)))
     .sort((one, other) => rankAct(one) - rankAct(other));
   const usual = own.find(({ verb }) => verb === activity.verb) ?? own[0];
+  const rarity = formatDays(activity, count, context);
   if (usual === undefined || activity.object !== 'persistent keys') return rarity;
   return [
     rarity,
     l10n.t('It normally {0}, {1}.', formatActivity(usual), formatUsualRate(usual, context)),
   ];
+}
+
+/** Says on how few days some work was done; undefined if the log may lack others. */
+function formatDays(activity: Activity, count: number, context: AuditContext): string | undefined {
+  if (!context.facts.showsTotals) return undefined;
+  const length = formatLength(context.length);
+  const days = countDays(activity.times);
+  const action = `${formatSubject(activity)} ${formatActivity(activity, 'past')}`;
+  if (count === activity.count)
+    return l10n.t('In {0} of log, this is the only time that {1}.', length, action);
+  return days === 1
+    ? l10n.t('In {0} of log, this is the only day on which {1}.', length, action)
+    : l10n.t('In {0} of log, {1} on only {2} days.', length, action, days);
 }

@@ -102,7 +102,7 @@ function reportRefusals(
 }
 
 function formatShare({ length: count }: readonly Refusal[], context: AuditContext): string | false {
-  if (!context.facts.unread.isEmpty) return false;
+  if (!context.facts.showsTotals) return false;
   const { total } = context.facts.refusedLogins;
   const own = formatInteger(count);
   const length = formatLength(context.length);

@@ -206,6 +206,44 @@ describe('events that expired before they were cached', () => {
     assert.match(found.why, /old, unless its creation is among the expired or unread events\./);
   });
 
+  it('may hold further exports, so that none is called the only one', () => {
+    const script = [
+      ...withRestart('a', lapse),
+      `${20 * daySeconds} a 9000.1 LOGIN batch`,
+      `${20 * daySeconds + 1} a 9000.1 WRAP_KEY 262100`,
+    ];
+    const [whole, lapsed] = ['', 'a'].map(
+      (hsms) => findingsOf('key-exported', audit(script, hsms, [lapse]))[0],
+    );
+    assert.match(whole!.why, /the only time/);
+    assert.doesNotMatch(lapsed!.why, /the only time/);
+    assert.equal(lapsed!.level, whole!.level);
+  });
+
+  it('are no time in which a wrapping key lay unused', () => {
+    const exportOn = (day: number, wrappingKey: number) =>
+      ['LOGIN batch', 'WRAP_KEY 262100', `NIST_AES_WRAP ${wrappingKey}`].map(
+        (event, at) =>
+          `${day * daySeconds + wrappingKey + at / 10} a ${day * 10 + wrappingKey}.1 ${event}`,
+      );
+    /** Key 7 wraps on every day that is cached. Key 8 does so on the first twenty, and again on a last day. */
+    const whyOn = (lastDay: number): string => {
+      const days = Array.from({ length: lastDay + 1 }, (_, day) => day).filter(
+        (day) => day < 20 || day >= 60,
+      );
+      const script = [
+        ...days.map((day) => exportOn(day, 7)),
+        ...days.slice(0, 20).map((day) => exportOn(day, 8)),
+        `${60 * daySeconds} a RESTART`,
+        exportOn(lastDay, 8),
+      ];
+      const found = findingsOf('key-exported', audit(script, 'a', [[19.5, 60]]));
+      return found.map(({ why }) => why).join();
+    };
+    assert.doesNotMatch(whyOn(67), /had not been used/);
+    assert.match(whyOn(100), /had not been used for 41 days in the time that was read/);
+  });
+
   it('may have created a deleted user again', () => {
     const script = [
       ...withRestart('a', lapse),
