@@ -3,17 +3,12 @@ import { needsLogin } from '../../cluster/describe/describeSender';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { type EventRef, logOf, rowOf } from '../../cluster/record/recordLog';
 import { hsmOfRow } from '../../cluster/record/replay/bootEvents';
-import { UnreadTimes } from '../../cluster/unreadTimes';
 import { usecsToMs } from '../../log/time/units';
 import type { LoadProgress } from './explorerFacts';
 import type { RichText } from './viewModel';
 
 /** Whether a command's sender is unknown, and its HSM has unread events since the connection's last login. */
-export function mayHaveUnreadLogin(
-  record: ClusterRecord,
-  event: EventRef,
-  unread: UnreadTimes,
-): boolean {
+export function mayHaveUnreadLogin(record: ClusterRecord, event: EventRef): boolean {
   const log = record.logs[logOf(event)];
   const row = rowOf(event);
   const sender = record.senderAt(logOf(event), row);
@@ -29,7 +24,7 @@ export function mayHaveUnreadLogin(
       gap.rebootCounter === rebootCounter &&
       gap.to > lastLoginUsecs &&
       gap.to <= timeUsecs &&
-      unread.overlaps(gap.from, gap.to),
+      record.blind.mayBeUnread(gap),
   );
 }
 
@@ -37,12 +32,12 @@ export function mayHaveUnreadLogin(
 export function explainUnreadLogin(
   record: ClusterRecord,
   event: EventRef,
-  { unread, isReading }: LoadProgress,
+  { canFetch, isReading }: LoadProgress,
 ): RichText | undefined {
-  if (!mayHaveUnreadLogin(record, event, new UnreadTimes(unread))) return undefined;
+  if (!mayHaveUnreadLogin(record, event)) return undefined;
   const text = l10n.t('Unknown: the login may be in the time that was not read.');
   const eventMs = Math.ceil(usecsToMs(record.usecsOf(event)));
   const action = { kind: 'readBefore', eventMs } as const;
   const link = { text: l10n.t('Read the time before this event'), action };
-  return isReading ? [{ text }] : [{ text: `${text} ` }, link];
+  return isReading || !canFetch ? [{ text }] : [{ text: `${text} ` }, link];
 }

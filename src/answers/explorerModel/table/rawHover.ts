@@ -46,7 +46,6 @@ export function describeRawField(
   const record = isReplayed ? replayed : undefined;
   const cluster = record && !spanSeveralClusters(logs) ? { record, logs } : undefined;
   const formatTime = (usecs: number): string => format.full(usecs, 'minutes');
-  const unread = new UnreadTimes(state.unread);
   const context = {
     log,
     row,
@@ -56,9 +55,10 @@ export function describeRawField(
     names,
     locate,
     formatTime,
-    unread,
+    // A hover does not wait for the replay, and so for the record's list.
+    unread: new UnreadTimes(state.unread),
     mayHaveUnreadLogin:
-      record !== undefined && mayHaveUnreadLogin(record, toEventRef(logNumber, row), unread),
+      record !== undefined && mayHaveUnreadLogin(record, toEventRef(logNumber, row)),
   };
   const locale = new Locale(format.nowMs, language, format.zone);
   const event = trimRawEvent(indexed, text);
