@@ -70,7 +70,7 @@ export function* findNewValues(
       use.open = undefined;
     use.open?.push(at);
     if (dayOf(time) > dayOf(use.last)) use.days++;
-    use.longestPause = Math.max(use.longestPause, pause);
+    use.longestPause = Math.max(use.longestPause, unused);
     use.last = time;
   });
   const { startPeriod, learningPeriod, routineSpan, novelDays, patternFactor } = context.thresholds;

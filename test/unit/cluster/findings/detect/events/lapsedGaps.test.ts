@@ -35,6 +35,13 @@ function withRestart(hsm: string, [from, to]: Days): Script {
   return [logins(hsm, [0, from]), `${to * daySeconds} ${hsm} RESTART`, logins(hsm, [to, 30])];
 }
 
+function exportOn(day: number, wrappingKey: number): string[] {
+  return ['LOGIN batch', 'WRAP_KEY 262100', `NIST_AES_WRAP ${wrappingKey}`].map(
+    (event, at) =>
+      `${day * daySeconds + wrappingKey + at / 10} a ${day * 10 + wrappingKey}.1 ${event}`,
+  );
+}
+
 /** @param hsms those whose events of these days have expired unseen */
 function audit(script: Script, hsms: string, lapses: readonly Days[], scope: Scope = {}): Verdict {
   const logs = logsOf(script);
@@ -221,11 +228,6 @@ describe('events that expired before they were cached', () => {
   });
 
   it('are no time in which a wrapping key lay unused', () => {
-    const exportOn = (day: number, wrappingKey: number) =>
-      ['LOGIN batch', 'WRAP_KEY 262100', `NIST_AES_WRAP ${wrappingKey}`].map(
-        (event, at) =>
-          `${day * daySeconds + wrappingKey + at / 10} a ${day * 10 + wrappingKey}.1 ${event}`,
-      );
     /** Key 7 wraps on every day that is cached. Key 8 does so on the first twenty, and again on a last day. */
     const whyOn = (lastDay: number): string => {
       const days = Array.from({ length: lastDay + 1 }, (_, day) => day).filter(
@@ -242,6 +244,19 @@ describe('events that expired before they were cached', () => {
     };
     assert.doesNotMatch(whyOn(67), /had not been used/);
     assert.match(whyOn(100), /had not been used for 41 days in the time that was read/);
+  });
+
+  it('are no usual pause of a wrapping key, which would excuse its use after it was retired', () => {
+    const days = Array.from({ length: 100 }, (_, day) => day).filter(
+      (day) => day < 20 || day >= 40,
+    );
+    const script = [
+      ...days.map((day) => exportOn(day, 7)),
+      ...days.filter((day) => day < 50 || day === 99).map((day) => exportOn(day, 8)),
+      `${40 * daySeconds} a RESTART`,
+    ];
+    const found = findingsOf('key-exported', audit(script, 'a', [[19.5, 40]]));
+    assert.match(found.map(({ why }) => why).join(), /had not been used for 50 days/);
   });
 
   it('may have created a deleted user again', () => {
