@@ -376,6 +376,8 @@ export class ClusterRecord {
   private eventAt(log: number, row: number): RecordLogReader {
     const reader = (this.readers[log] ??= this.createReader(this.logAt(log))).moveTo(row);
     if (this.redated.size > 0) reader.fields.redated = this.redated.get(toEventRef(log, row));
+    const { places } = this.tables;
+    if (places.size > 0) reader.fields.place = places.get(toEventRef(log, row));
     return reader;
   }
 

@@ -110,8 +110,12 @@ export function findSender(
 }
 
 /** The HSM login that was active on an event's connection, or `none`. */
-export function findHsmLogin(event: EventReader, boot: BootConnections): number {
-  const { session, sequence, facts } = event;
+export function findHsmLogin(
+  event: EventReader,
+  boot: BootConnections,
+  sequence = event.sequence,
+): number {
+  const { session, facts } = event;
   if (session === undefined || Number.isNaN(sequence) || facts.isSentByService) return none;
   const isFailedLogin = facts.ended !== OutcomeCode.success && facts.opcode === 'CN_LOGIN';
   return isFailedLogin

@@ -144,8 +144,9 @@ export class CommandEvents {
   }
 
   private holderOf(event: ReplayEvent): TokenHolder {
-    const { fields, boot } = event;
-    const hsmLogin = findHsmLogin(fields, boot);
+    const { fields, boot, sequence } = event;
+    // An event without a number has its place among the logins if a number has come before it.
+    const hsmLogin = findHsmLogin(fields, boot, sequence < 0 ? NaN : sequence);
     if (hsmLogin !== none) return boot.hsmLogins.login.at(hsmLogin);
     // Where connections cannot be followed, any token may be the sender's.
     return this.tables.connectionOf(event) ?? boot;

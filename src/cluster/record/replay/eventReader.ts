@@ -35,6 +35,8 @@ export class EventReader {
   facts = noFacts;
   /** Replaces the printed time until the next move. */
   redated: number | undefined;
+  /** Stands in for a missing sequence number until the next move. */
+  place: number | undefined;
   private piece = noPiece;
   /** The piece's row range in the table, and the current row's index in the piece. */
   private first = 0;
@@ -51,7 +53,7 @@ export class EventReader {
   moveTo(table: EventTable, row: number): void {
     if (row >= this.end || row < this.first || table !== this.table) this.seek(table, row);
     this.row = row;
-    this.redated = undefined;
+    this.redated = this.place = undefined;
     this.at = row - this.first;
     const shape = this.piece.shapes[this.at];
     this.facts = shape === undefined ? noFacts : (this.factsByShape[shape] ?? this.learn(shape));
@@ -80,7 +82,7 @@ export class EventReader {
   get sequence(): number {
     return (this.facts.has & (Has.sequence | Has.wideSequence)) === Has.sequence
       ? (this.piece.sequences[this.at] ?? 0)
-      : Number(this.table.exactSequence(this.row));
+      : (this.place ?? Number(this.table.exactSequence(this.row)));
   }
 
   get session(): ExactNumber | undefined {

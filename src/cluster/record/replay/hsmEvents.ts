@@ -161,6 +161,7 @@ export class HsmEvents {
     const own = fields.table.exactSequence(fields.row);
     if (own === undefined) {
       boot.unnumbered++;
+      if (sequence > 0) boot.unplaced.push([ref, sequence]);
     } else {
       const missing = sequence - Math.floor(boot.sequence) - 1 - boot.unnumbered;
       if (sequence === boot.sequence && Number.isSafeInteger(sequence))
@@ -188,7 +189,9 @@ export class HsmEvents {
         boot.hsmEntry.gapEndUsecs = timeUsecs;
         this.tables.keys.addGap(boot.hsmEntry, from);
       }
+      if (missing === 0) for (const one of boot.unplaced) this.tables.places.set(...one);
       boot.unnumbered = 0;
+      boot.unplaced = [];
     }
   }
 

@@ -14,6 +14,8 @@ export class ReplayBoot extends BootConnections {
   timeUsecs = NaN;
   /** The number of events since the last one with a sequence number. */
   unnumbered = 0;
+  /** Those events with their `ReplayEvent.sequence`, if the boot had a number before them. */
+  unplaced: [EventRef, number][] = [];
   /** Since when it lacks no event, by the cluster's clock, Unix µs. */
   unbrokenSinceUsecs = NaN;
   /** The first gap in `GapWitnesses` that it has not yet logged beyond. */

@@ -33,6 +33,8 @@ export class RecordTables {
   readonly gaps: HsmGap[] = [];
   /** The times at which the events that are dated far ahead were replayed, Unix µs. */
   readonly redated = new Map<EventRef, number>();
+  /** The `ReplayEvent.sequence` of the events that have no number, if the numbers around them show that none is missing. */
+  readonly places = new Map<EventRef, number>();
   /** The commands that set how many approvals are needed. */
   readonly quorums: Change[] = [];
 

@@ -103,6 +103,42 @@ describe('a log of which only a part has sequence numbers', () => {
     }
   }
 
+  for (const [what, lacksNumber] of [
+    ['the command', /CN_DELETE_USER/],
+    ['the token', /CN_APPROVE_TOKEN/],
+    ['the login, the token and the command', /Name : admin\n|CN_DELETE_USER/],
+  ] as const) {
+    it(`tells a missing approval from a given one, if the numbers around ${what} count it`, () => {
+      const a: Split = (all) => [all.map((one) => (lacksNumber.test(one) ? unnumber(one) : one))];
+      const changeUser = (at: number, ...commands: readonly string[]): Script =>
+        ['LOGIN admin', ...commands].map((one, step) => onEach('ab', at + step, `${at}.1 ${one}`));
+      const approved = ['GET_TOKEN admin', 'APPROVE_TOKEN admin'];
+      const countAlarms = (...token: readonly string[]): number => {
+        const more = [
+          ...changeUser(100, 'SET_M_VALUE admin'),
+          ...changeUser(200, ...approved, 'CREATE_USER eve'),
+          ...changeUser(300, ...token, 'DELETE_USER eve'),
+        ];
+        return findingsOf('user-without-quorum', audit({ a, b: a }, more)).length;
+      };
+      assert.deepEqual([countAlarms(), countAlarms(...approved)], [1, 0]);
+    });
+  }
+
+  it('names the sender of an export without a number, unless events beside it are missing', () => {
+    const more = ['500 a 1.1 WRAP_KEY 262100', '600 a 1.1 BACKUP_END'];
+    const sentenceWithout = (missing: RegExp): string | undefined => {
+      const a: Split = (all) => [
+        all
+          .filter((one) => !missing.test(one))
+          .map((one) => (one.includes('WRAP') ? bare(one) : one)),
+      ];
+      return findingsOf('key-exported', audit({ a }, more))[0]?.sentence;
+    };
+    assert.match(sentenceWithout(/^$/)!, /^bob exported/);
+    assert.match(sentenceWithout(/BACKUP_END/)!, /^Someone/);
+  });
+
   it('counts the events between two numbers of a boot, in whichever order and file they are', () => {
     const inOtherFile =
       (missing: number): Split =>
