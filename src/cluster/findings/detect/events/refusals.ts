@@ -158,17 +158,21 @@ function findRestStart(
 }
 
 /**
- * Whether the next failure of a series is not yet overdue at the end of the period, going by the time in which any HSM was read.
+ * Whether the next failure of a series is not yet overdue at the end of the period, going by the time that was read.
+ * An HSM that has logged none of the failures does not show their end, unless it has logged a success.
  * @param hasSucceeded whether a success has followed, which may be that of another client
  * @param isLast false if another series of the same failure has followed
  */
 export function isStillGoing(
-  rows: readonly Timed[],
+  rows: readonly (Timed & { readonly event: EventRef })[],
   hasSucceeded: boolean,
   { facts, horizonUsecs, thresholds }: AuditContext,
   isLast = true,
 ): boolean {
-  const unread = facts.blind.holesOfAllHsms;
+  const { blind } = facts;
+  const isUnseen = ({ event }: (typeof rows)[number]): boolean =>
+    blind.hasHole(endUsecsOf(rows), horizonUsecs, [{ name: facts.hsmOf(event) }]);
+  const unread = !hasSucceeded && rows.every(isUnseen) ? blind.holes : blind.holesOfAllHsms;
   const lastPause = lengthOf(rows.slice(-2));
   const due =
     thresholds.alikeFactor * Math.max(lastPause, lengthOf(rows) / Math.max(1, rows.length - 1));

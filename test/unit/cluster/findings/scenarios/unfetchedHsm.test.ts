@@ -7,6 +7,7 @@ import { ClusterRecord } from '../../../../../src/cluster/record/clusterRecord';
 import { atOnce } from '../../../../../src/log/collections/slices';
 import { opcodes } from '../../../../../generators/sample/codes';
 import { hsmNames, recordLogs } from '../../../../fixtures/cluster/clusterStory';
+import type { SimulatedCluster } from '../../../../fixtures/cluster/simulatedCluster';
 import {
   alarms,
   asUser,
@@ -33,8 +34,12 @@ function auditWithoutSecondHsm(scenario: Scenario): Verdict {
     daily(cluster, 1, () => scenario(cluster));
     daily(cluster, 3, work);
   });
-  const fetched = events.map((own, at) => own.filter(({ usecs }) => at !== 1 || usecs < from));
-  const leftOut = [{ cause: 'unfetched', hsm: hsmNames.second, from, to: Infinity }] as const;
+  return auditWithout(events, hsmNames.second, from);
+}
+
+function auditWithout(events: SimulatedCluster['events'], hsm: string, from: number): Verdict {
+  const fetched = events.map((own) => own.filter((one) => one.hsm !== hsm || one.usecs < from));
+  const leftOut = [{ cause: 'unfetched', hsm, from, to: Infinity }] as const;
   const record = new ClusterRecord(recordLogs(fetched).map((log) => ({ ...log, leftOut })));
   return atOnce(buildVerdict(record, defaultRules.rules));
 }
@@ -62,6 +67,21 @@ describe('while one HSM is not fetched, the logs of the others', () => {
       times(12, () => writeCommand(cluster, opcodes.wrapKey, 7, 0x85)),
     );
     assert.deepEqual(alarms(verdict), ['medium failed-commands']);
+  });
+
+  it('do not show that failures have ended, if only that HSM logged them', () => {
+    let from = 0;
+    const { events } = play((cluster) => {
+      times(12, () => writeCommand(cluster, opcodes.generateKey, 7, 0x85));
+      guessPassword(cluster, 'nobody', 12);
+      from = Number(cluster.now);
+      daily(cluster, 3, () => asUser(cluster, 'signing_app'));
+    });
+    const { findings } = auditWithout(events, hsmNames.first, from);
+    assert.deepEqual(findings.flatMap(({ rule, isOngoing }) => (isOngoing ? rule.id : [])).sort(), [
+      'failed-commands',
+      'refused-logins',
+    ]);
   });
 
   it('show that a user is locked', () => {

@@ -3,6 +3,7 @@ import type { FactRow } from '../../../../../../src/cluster/findings/activity/ta
 import { isStillGoing } from '../../../../../../src/cluster/findings/detect/events/refusals';
 import { refusedLogins } from '../../../../../../src/cluster/findings/detect/events/refusedLogins';
 import { slowRefusals } from '../../../../../../src/cluster/findings/detect/events/slowRefusals';
+import { noEvent } from '../../../../../../src/cluster/record/recordLog';
 import { scriptedLogs } from '../../../../../fixtures/cluster/scriptedLog';
 import {
   daySeconds,
@@ -61,7 +62,7 @@ describe('a refusal', () => {
     const context = contextFor(login('bob', 999));
     const isOngoing = (...before: readonly number[]): boolean =>
       isStillGoing(
-        before.map((seconds) => ({ timeUsecs: atSecond(1000 - seconds) })),
+        before.map((seconds) => ({ timeUsecs: atSecond(1000 - seconds), event: noEvent })),
         true,
         context,
       );
