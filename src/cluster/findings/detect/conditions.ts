@@ -50,8 +50,9 @@ export function* applyConditions(
     }
     const reason = yield* explainUndecided(rule, context);
     if (reason !== undefined) notTested.push({ rule: written, ...reason });
-    // A team's rule may still match on what the log does show, and `missingOn` has only the HSMs that it is sure of.
-    const mayMatch = rule.method === undefined || 'missingOn' in rule.where;
+    // A team's rule may still match on what the log does show. `missingOn` and `takenIn` say only what is certain.
+    const mayMatch =
+      rule.method === undefined || 'missingOn' in rule.where || 'takenIn' in rule.where;
     if (!usesCondition(rule) || (reason !== undefined && !mayMatch)) continue;
     const rows = yield* findMatchingRows(rule, context);
     const search =

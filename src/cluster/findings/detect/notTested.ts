@@ -4,6 +4,7 @@ import type { Steps } from '../../../log/collections/slices';
 import { capitalised } from '../../../log/text/printable';
 import { formatInteger } from '../../../log/text/quantities';
 import { formatUtc } from '../../../log/time/moments';
+import { copyDelayUsecs } from '../../record/tables/copies';
 import type { Activity } from '../activity/activity';
 import type { AuditContext } from '../activity/auditContext';
 import type { RecordFacts } from '../activity/recordFacts';
@@ -12,7 +13,14 @@ import { warnOfUnseenHsms } from '../activity/unseenHsms';
 import { formatLength, formatHsmNames, formatShortLength, formatUnnumbered } from '../../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { parseAmount, isList } from '../rules/values';
-import { explainLack, lengthReason, oneHsmReason, findUnmetNeed, type NotTested } from './needs';
+import {
+  explainBlindTime,
+  explainLack,
+  lengthReason,
+  oneHsmReason,
+  findUnmetNeed,
+  type NotTested,
+} from './needs';
 import { detectors } from './registry';
 import { explainUndecidedKeys } from './undecidedKeys';
 
@@ -79,7 +87,8 @@ function explainColumn(
     case 'takenIn':
       return (
         explainLack(facts, 'named HSMs', 'whole log') ??
-        (record.hsms.length < 2 && facts.lacksOtherHsms(endUsecs) ? oneHsmReason() : undefined)
+        (record.hsms.length < 2 && facts.lacksOtherHsms(endUsecs) ? oneHsmReason() : undefined) ??
+        explainUnseenCopy(facts)
       );
     case 'approvals':
       return explainLack(facts, 'separate HSMs');
@@ -96,6 +105,17 @@ function explainColumn(
     default:
       return undefined;
   }
+}
+
+/** Why the log cannot show whether a key that was copied out in the period was received, if a hole hides that. */
+function explainUnseenCopy(facts: RecordFacts): string | undefined {
+  for (const copy of facts.events.ofCommand('extract-key')) {
+    const from = facts.record.usecsOf(copy);
+    const to = from + copyDelayUsecs;
+    if (facts.isInPeriod(from) && facts.blind.hasHole(from, to) && !facts.wasReceived(copy))
+      return explainBlindTime(facts, from, to);
+  }
+  return undefined;
 }
 
 /** Lists the notes on what limits the verdict as a whole. */

@@ -6,7 +6,7 @@ import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecor
 import { atOnce } from '../../../../../../src/log/collections/slices';
 import { daySeconds } from '../../../../../../src/log/time/units';
 import { atSecond, type Scope } from '../contexts';
-import { findingsOf, hsmIdOf, logsOf, type Script } from '../scripts';
+import { findingsOf, hsmIdOf, logsOf, type Script, untestedReason } from '../scripts';
 
 type Days = readonly [from: number, to: number];
 
@@ -257,6 +257,19 @@ describe('events that expired before they were cached', () => {
     ];
     const found = findingsOf('key-exported', audit(script, 'a', [[19.5, 40]]));
     assert.match(found.map(({ why }) => why).join(), /had not been used for 50 days/);
+  });
+
+  it('may have received a key that another HSM copied out, which leaves that rule tested in part', () => {
+    const copyOut = (day: number, key: number) => [
+      `${day * daySeconds + 60} b 9000.1 LOGIN batch`,
+      `${day * daySeconds + 61} b 9000.1 EXTRACT_MASKED_OBJECT_USER ${key}`,
+    ];
+    const auditWith = (...copies: Script) =>
+      audit([...withRestart('a', lapse), logins('b', [0, 30]), ...copies], 'a', [lapse]);
+    assert.equal(untestedReason('masked-copy-out', auditWith(copyOut(20, 7))), '');
+    const verdict = auditWith(copyOut(12, 8), copyOut(20, 7));
+    assert.match(untestedReason('masked-copy-out', verdict), /^Some events expired/);
+    assert.match(sentences('masked-copy-out', verdict).join(), /key 7\b/);
   });
 
   it('may have created a deleted user again', () => {
