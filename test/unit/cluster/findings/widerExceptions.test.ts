@@ -61,7 +61,7 @@ describe('an exception for some keys', () => {
       const verdict = audit((cluster) => {
         const keys = tenants(cluster)[5]!;
         asUser(cluster, 'tenant_5', (client) => {
-          for (const key of keys) client.exportKey(key, keys[0]!);
+          for (const key of keys) client.exportKey(key, keys[0]);
         });
         cluster.pass(daySeconds);
         asUser(cluster, 'tenant_5', (client) => {

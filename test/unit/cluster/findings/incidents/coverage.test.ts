@@ -77,16 +77,16 @@ function asFamily(context: AuditContext): AuditContext {
 describe('a command after a review', () => {
   const exportSteps = once(() =>
     playSteps('export', 'payments_app', [
-      (client, old) => client.exportKey(old[0]!, old[1]!),
-      (client, old) => client.exportKey(old[0]!, old[1]!),
-      (client, old) => client.exportKey(old[2]!, old[1]!),
-      (client, old) => client.exportKey(old[0]!, old[2]!),
-      (client, old) => client.exportKey(client.makeTokenKey(), old[1]!),
-      (client, old) => client.exportKey(client.makeTokenKey(), old[1]!),
+      (client, old) => client.exportKey(old[0]!, old[1]),
+      (client, old) => client.exportKey(old[0]!, old[1]),
+      (client, old) => client.exportKey(old[2]!, old[1]),
+      (client, old) => client.exportKey(old[0]!, old[2]),
+      (client, old) => client.exportKey(client.makeTokenKey(), old[1]),
+      (client, old) => client.exportKey(client.makeTokenKey(), old[1]),
       (client, old) => client.exportKey(old[0]!, client.makeTokenKey()),
       (client, old) => client.exportKey(old[0]!, client.makeTokenKey()),
       (client, old) => client.exportKey(old[0]!, client.makeTokenKey(opcodes.unwrapKey)),
-      (client, old) => client.exportKey(old[3]!, old[1]!),
+      (client, old) => client.exportKey(old[3]!, old[1]),
     ]),
   );
 

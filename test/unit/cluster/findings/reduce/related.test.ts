@@ -138,7 +138,7 @@ describe('the other work in the login of a finding', () => {
             );
             cluster.pass(2 * hourSeconds);
             for (const [at, key] of keys.entries()) {
-              if (at === 3) client.exportKey(key, wrapping!);
+              if (at === 3) client.exportKey(key, wrapping);
               else
                 cluster.hsms[0]!.write({
                   usecs: cluster.now,
