@@ -1,4 +1,5 @@
 import * as l10n from '@vscode/l10n';
+import type { LeftOutTime } from '../../cluster/record/recordLog';
 import type { NamedListing } from '../../log/listings/listing';
 import { type Search, searchedStreams, searchesForUser } from '../../log/search/search';
 import { formatFetchProgress } from '../../sources/fetch/fetchMessages';
@@ -127,6 +128,11 @@ export class ClusterLoader implements LogLoader {
   /** The parts of a range that were not read: of the streams that a search shows, or of any. */
   unread(range = allTime, search?: Search): readonly MsRange[] {
     return this.streams.unread(range, search && selectStreams(search, this.streams.all));
+  }
+
+  /** What the logs lack now. The last published ones may lack more. */
+  get leftOut(): readonly LeftOutTime[] {
+    return this.streams.leftOut;
   }
 
   /** A stream's text for the contiguous read range that contains the given one; undefined if part of it is unread. */
@@ -402,7 +408,7 @@ export class ClusterLoader implements LogLoader {
   }
 
   private snapshot(progressText = this.progressMessage): LoadedLogs {
-    const { leftOut } = this.streams;
+    const { leftOut } = this;
     const { indexed } = this.streams.logs;
     // The sample's times are fixed, so it has no time of reading to measure a silence against.
     const readAtMs =

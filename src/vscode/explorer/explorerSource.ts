@@ -170,7 +170,9 @@ async function openClusterSource(
     nowMs,
     sourceLog: (log, search) => {
       const { obstacle } = pinned;
-      const isPatchy = loader.unread().length > 0;
+      // The tab may still show logs from before the rest was read. Only unread times name no HSM.
+      const wasPatchy = log.leftOut?.some(({ hsm }) => hsm === undefined) === true;
+      const isPatchy = wasPatchy || loader.unread().length > 0;
       const range = isPatchy ? toMsRange(search.time) : allTime;
       const unread = loader.unread(range, search);
       const missing = unread.length === 0 ? undefined : unreadSentence(unread);
@@ -182,8 +184,11 @@ async function openClusterSource(
         // Evidence and reports ask AWS about the log, and the answer could be about another account.
         if (obstacle !== undefined) throw obstacle;
         const part = loader.contiguousText(log.origin, range);
-        if (part !== undefined)
-          return { ...of(part.range), log: AuditLog.of(part.text), isPart: true };
+        if (part !== undefined) {
+          const { leftOut } = loader;
+          const isPart = loader.unread().length > 0;
+          return { ...of(part.range), log: AuditLog.of(part.text), leftOut, isPart };
+        }
         throw new HumanError(
           vscode.l10n.t(
             '{0} This needs every event in the time range. In the explorer, choose a shorter range or click Read more.',

@@ -132,7 +132,8 @@ describe('exporting', () => {
   });
 
   it('exports the explorer’s search results as evidence, with the cluster’s whole streams', async () => {
-    const exploredGroup = '/aws/cloudhsm/cluster-explored';
+    // A second attempt must not add the events to the same group again.
+    const exploredGroup = `/aws/cloudhsm/cluster-explored${Date.now()}`;
     endpoint.store.seed(exploredGroup, stream, storedEvents);
     const uri = clusterUri(connection, exploredGroup, 'user:bob');
     await vscode.commands.executeCommand('vscode.open', uri);
