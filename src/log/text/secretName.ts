@@ -18,11 +18,12 @@ const harmlessToken =
 const otherToken = String.raw`(?<!(?:${harmlessToken})[:_-]?)token${ending}(?=(?:[\s"'\\:=,>([]|\b(?:value|Bearer)\b){1,32}${randomValue})`;
 /** A word that says secret only at the end of a name, unlike in `apiKeyId` or `CKA_VALUE_LEN`, and not before an error. */
 const finalWord = String.raw`(?:(?:api[ _-]?keys?|cookies?|(?=token)${signInToken})${ending}|${keyAttribute}|(?=token)${otherToken})(?![\w-]|${afterHarmlessName})`;
-/** Each of those words has one of these. */
+/** Each of those words has one of these, and so has a JWT. */
 export const tokenClues = [
-  ...['token', 'cookie', 'apikey', 'api key', 'api_key', 'api-key'],
+  ...['token', 'cookie', 'apikey', 'api key', 'api_key', 'api-key', 'eyJ'],
   ...['CKA_VALUE', 'CKA_PRIVATE_', 'CKA_PRIME_', 'CKA_EXPONENT_', 'CKA_COEFF'],
 ];
+export const tokenClue = new RegExp(tokenClues.join('|'), 'i');
 /** The end of a name that holds nothing. */
 const harmlessName = [
   // A code or an opcode: `CKR_PIN_INCORRECT`

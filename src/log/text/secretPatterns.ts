@@ -1,8 +1,8 @@
 /** The patterns that find a secret within one line, and the words they are built from. */
 import { bareSessionToken, privateKey, sessionToken } from './encodedSecrets';
 import { failureWords } from './failureWords';
-import { name, tokenClues, tokenName, wholeName } from './secretName';
-import { randomValue, tokenValue } from './tokenValues';
+import { name, tokenClue, tokenName, wholeName } from './secretName';
+import { jwt, randomValue, tokenValue } from './tokenValues';
 
 /** What continues a command on the next line in sh, PowerShell and cmd. */
 export const continuation = '[\\\\`^]';
@@ -41,7 +41,7 @@ export const secretClues = [
   ],
 ];
 const passwordClue = String.raw`${secretClues.join('|')}|(?:^|")-p|"value":|[-/]p[\s"\\]|@(?<=(?::[^\s@]{1,256}|${quotedUser}${spacedPassword})@)`;
-export const clue = new RegExp([passwordClue, ...tokenClues].join('|'), 'i');
+export const clue = new RegExp(`${passwordClue}|${tokenClue.source}`, 'i');
 /** Narrower than `clue`: a token that is masked already, or is none, needs no further pattern. */
 export const openClue = new RegExp(`${passwordClue}|${tokenName}`, 'i');
 
@@ -131,10 +131,18 @@ const beforeToken = [
   String.raw`(?: ?\([\w ]{1,16}\):?| is)? (?=["'[]?${randomValue})`,
 ].join('|');
 
+/** The next option, setting or command, unless it is random or one of a header's cookies. */
+const nextWord = String.raw`(?!${randomValue}|(?<=cookies?: )[^\s=]{1,128}=)[\w/-]`;
+/** The name of a token that may be empty, as in `--api-key= --password …`. */
+export const emptyTokenName = new RegExp(
+  String.raw`${tokenName}(?=(?: ?[=:])?,?\s{1,200}${nextWord})`,
+  'gi',
+);
+
 /** Applied in this order. The first group of each is kept, and the rest of its match is masked. */
 export const secretPatterns = {
   // X-Api-Key: …, ?access_token=…&, Cookie: …; …, CKA_VALUE = (16) "…". It is first, so that no other takes more than the value.
-  token: new RegExp(String.raw`(${tokenName}(?:${beforeToken}))(?:${tokenValue})`, 'gi'),
+  token: new RegExp(String.raw`(${tokenName}(?:${beforeToken}))(?:${tokenValue})|${jwt}`, 'gi'),
   // "HSM_PASSWORD=… …", 'pass:… …', -u "user:… …": the quote opens before the name
   quotedAssignment: new RegExp(
     String.raw`((?<![^\s[(,=:\\])(["'])(?:[^\s"']{0,200}?${name}[=:]|(?<=\s(?:-u|--user)[ =].)[\w.-]{1,64}:))(?![\s"']|CKR_)(?:\\.|(?!\2)[^\\])+(?=\2|$)`,

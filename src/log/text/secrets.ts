@@ -9,6 +9,7 @@ import {
   blockMark,
   clue,
   continuation,
+  emptyTokenName,
   harmlessValues,
   loginCall,
   loginOption,
@@ -37,7 +38,7 @@ export function maskSecrets(text: string, above = ''): string {
 
 /** Whether a text has a secret whose mask could run on into what is appended to it. That of a token ends with the token. */
 export function hasOpenSecret(text: string): boolean {
-  const rest = maskMatches(text, token);
+  const rest = maskMatches(withoutEmptyTokens(text), token);
   return maskSecrets(rest) !== rest || announcesSecret(text);
 }
 
@@ -120,11 +121,24 @@ function maskLine(text: string, patterns = secrets): string {
   const maskOthers = (line: string): string => {
     const result = /loginHSM|pkpspeed/.test(line) ? line.replace(loginOption, `$1${mask}`) : line;
     if (!clue.test(line)) return result;
-    const rest = maskMatches(result, token);
-    return openClue.test(rest) ? patterns.reduce(maskMatches, rest) : rest;
+    const masked = maskByPatterns(result, patterns);
+    // The mask of an empty token takes the next word, which may name another secret. So read the line without that token too.
+    const other = withoutEmptyTokens(result);
+    if (other === result) return masked;
+    return addMasks(result, masked, findMaskedRanges(other, maskByPatterns(other, patterns)));
   };
   const from = library.test(text) ? 0 : text.search(credentials);
   return from < 0 ? maskOthers(text) : maskWithPins(text, maskOthers, from);
+}
+
+/** Overwrites the name of each token that may be empty, so that all offsets stay. */
+function withoutEmptyTokens(text: string): string {
+  return text.replace(emptyTokenName, (found) => '~'.repeat(found.length));
+}
+
+function maskByPatterns(line: string, patterns: readonly RegExp[]): string {
+  const rest = maskMatches(line, token);
+  return openClue.test(rest) ? patterns.reduce(maskMatches, rest) : rest;
 }
 
 function maskMatches(line: string, pattern: RegExp): string {

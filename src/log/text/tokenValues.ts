@@ -5,7 +5,9 @@
 import { failureName } from './failureWords';
 
 const quote = String.raw`\\{0,3}["']`;
-const cause = String.raw`(?:${failureName})(?!\w)`;
+/** Python names an exception by its module: `pkcs11.exceptions.DeviceRemoved`. */
+const pythonException = String.raw`\w{1,32}\.exceptions\.[a-z]{1,64}`;
+const cause = String.raw`(?:${failureName}|${pythonException})(?!\w)`;
 /** A key as a dump prints it: `8f 3a 91 c4`, `0x8f, 0x3a, …`, `8f:3a:…` */
 const bytes = String.raw`(?:0x)?[\da-f]{1,8}(?:[ ,:]{1,2}(?:0x)?[\da-f]{1,8}\b){3,}`;
 
@@ -24,11 +26,15 @@ const reasonStart = [
   // A word of another language
   String.raw`[a-z]{0,16}[^\0-~]\S{0,64}`,
   // An exception, an error of OpenSSL or Rust, or an HSM
-  String.raw`[\w.]{1,128}(?:Exception|Error)|(?:error:|(?:Err|Error|Pkcs11)\()\S{1,128}|hsm-[a-z\d]{11}`,
+  String.raw`[\w.]{1,128}(?:Exception|Error)|(?:(?:[\da-f]{1,16}:)?error:|(?:Err|Error|Pkcs11)\()\S{1,128}|hsm-[a-z\d]{11}`,
+  // A call: `SignerSign()`, `ENGINE_by_id("cloudhsm")`
+  String.raw`[a-z_]{1,64}\(\)|ENGINE_[a-z_]{1,32}\(`,
+  // A library: `libcloudhsm_pkcs11.so`, `libcrypto.so.1.1`
+  String.raw`[\w/\\:.+-]{1,128}\.(?:so[.\d]{0,12}|dll|dylib)`,
   // A package, as Go wraps errors, or a module of Rust: `pkcs11:`, `crypto/rsa:`, `cloudhsm_provider::hsm1`
   String.raw`[a-z][a-z./_-]{0,40}\d{0,3}(?:(?=: )|::[\w:]{1,128})`,
   // An algorithm or a protocol: `RS256`, `AES-256`, `SHA256withRSA`, `HTTP/1.1`
-  String.raw`(?:AES|RSA|SHA|HMAC|[EHPR]S|P|PKCS|HTTP|TLS|UTF|base|hsm)[#/-]?\d{1,4}(?:(?:[./_-]|with|GCM)[\w./-]{0,16})?`,
+  String.raw`(?:AES|RSA|SHA|HMAC|Ed|[EHPR]S|P|PKCS|HTTP|TLS|UTF|base|hsm)[#/-]?\d{1,5}(?:(?:[./_-]|with|GCM)[\w./-]{0,16})?`,
   // A status, a length, an address, a file or a URL
   String.raw`\d{1,5}(?:\.\d{1,3}){0,3}(?::\d{1,5})?|(?:\/[a-z_.-]{1,32}){2,16}|https?:\/\/\S{1,256}`,
 ].join('|');
@@ -40,6 +46,8 @@ export const afterHarmlessName = String.raw`(?![\s"'\\,]{1,64}[a-z]{0,9}value\b)
   String.raw`(?:${quote})?[\s:=,>]{1,16}[[(<]?(?:${quote})?(?:${cause}|${noValue})`,
   // The next field: CKA_VALUE: rv=0x11, apiKey= slot=1
   String.raw`(?:= |=;|(?<!cookies?): )(?:rv|rc|err|error|cause|reason)=|(?<!cookies?)= \w{1,15}=\S`,
+  // Any field with a code, unless more cookies follow: cookie: err=CKR_DATA_INVALID
+  String.raw`: \w{1,16}=(?:${quote})?${cause}(?![^\s;]{0,64}; {0,2}[^\s;=]{1,128}=)`,
   // VAULT_TOKEN: not set, CKA_VALUE: <sensitive>
   String.raw`:? {1,16}(?:[[(]?${reason}|<[a-z ]{1,24}>)`,
   // sign id_token: {"error_code":1, …}
@@ -70,3 +78,6 @@ export const tokenValue = [
   // A word, or a call such as `bytes(…)`
   String.raw`(?:Bearer )?(?![[{])(?:${beforeCause}[^\s"'\\,;&()\]}<>])+(?:${beforeCause}\([^)]*\)?)?`,
 ].join('|');
+
+/** A JWT needs no name, because its first part is JSON in Base64. An escape such as `%20` may stand before it. */
+export const jwt = String.raw`(?:(?<![\w-])|(?<=%[\da-f]{2}))eyJ[\w-]{8,}(?:={0,2}\.{1,2}[\w-]+){1,4}={0,2}`;

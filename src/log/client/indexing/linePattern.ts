@@ -1,6 +1,6 @@
 import { maskRecord, maskRecordLine } from '../../containers/json/recordSecrets';
 import { mask } from '../../text/quotedSecrets';
-import { tokenClues } from '../../text/secretName';
+import { tokenClue } from '../../text/secretName';
 import type { ClientLine } from '../lines/clientLine';
 import { decodeClientLine, decodeRecord, mayContinue } from '../lines/decodeClientLine';
 import { explanationOf, reportsFailure } from '../lines/describeClientLine';
@@ -164,7 +164,7 @@ function showsSecret(record: WrappedRecord): boolean {
 }
 
 /** Masking is slow, and a web server has one of these in every record. */
-const likelySecret = new RegExp(['authorization', ...tokenClues].join('|'), 'i');
+const likelySecret = new RegExp(`authorization|${tokenClue.source}`, 'i');
 
 function mayHaveSecret({ searched }: WrappedRecord): boolean {
   if (searched === undefined) return false;

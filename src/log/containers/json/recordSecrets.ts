@@ -1,5 +1,5 @@
 import { addMasks, findMaskedRanges, mask, maskQuotedStrings } from '../../text/quotedSecrets';
-import { name, tokenClues } from '../../text/secretName';
+import { name, tokenClue } from '../../text/secretName';
 import { clue } from '../../text/secretPatterns';
 import { library, maskSecrets, maskWithPins, nextMaskContext } from '../../text/secrets';
 import { parseJsonTree, type JsonNode } from './jsonTree';
@@ -23,8 +23,6 @@ const secretName = new RegExp(
 );
 /** Whether a token's name counts depends on its value. This matches where the name ends, with the value after it. */
 const nameBeforeValue = new RegExp(`(?<=${name})`, 'iy');
-/** The `error` within a member of such a name says why a token could not be used. */
-const tokenClue = new RegExp(tokenClues.join('|'), 'i');
 /** Enough of a value to tell a token from an error. */
 const maxValueStart = 128;
 const word = /[^\s"]+/g;
@@ -86,6 +84,7 @@ export function findSecretValues(json: string, tree?: JsonNode): readonly JsonNo
       above = line === '-p' ? undefined : nextMaskContext(line, above);
       const isNamed =
         holdsSecret(name, child) || (/value$/i.test(name) && holdsSecret(textOf(entry), child));
+      // The `error` within a token's member says why the token could not be used.
       const isCause = /^err(?:or)?$/.test(name) && tokenClue.test(node.name ?? '');
       return find(child, (isSecret && !isCause) || isNamed || isAnnounced);
     });

@@ -7,6 +7,8 @@ import { maskSecrets } from '../../../../src/log/text/secrets';
 
 const token = 'Qm7xT2pLw9Rv4Kd8';
 const key = '8f3a91c47be20d56a1f4c3927e6b05d8';
+const jwtHeader = 'eyJhbGciOiJSUzI1NiJ9';
+const jwt = `${jwtHeader}.eyJzdWIiOiJhbGljZSJ9.${token}`;
 
 /** A text, in which `«…»` marks what is masked. */
 const masked = [
@@ -54,6 +56,39 @@ const masked = [
   `cookieHeader=«a=1; x=${token}»`,
   `[(b'cookie', «b'x=${token}'»)]`,
   `Set-Cookie: «a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT; Path=/, x=${token}»`,
+  `Cookie: «err=CKR_DEVICE_ERROR; x=${token}»`,
+  `X-Api-Key: «-${token}»`,
+  `api_key= «${token}»`,
+  `verifying «${jwt}»`,
+  `GET /cb?assertion=«${jwt}»&x=1`,
+  `GET /cb?auth=Bearer%20«${jwt}»`,
+  `x-amzn-oidc-data «${jwtHeader}==.eyJzdWIiOiJhIn0=.${token}==»`,
+  `decrypting «${jwtHeader}..${token}.${token}.${token}»`,
+];
+
+/** A variable was not set, so the token is empty. */
+const emptyTokens = ['signer --api-key=', 'signer --api-key', 'API_KEY=', 'COOKIE=', 'APIKey:'];
+const laterSecrets = [
+  `--password ${token}`,
+  `-p ${token}`,
+  `-storepass ${token}`,
+  `-u app:${token}`,
+  `--access-token ${token}`,
+  `loginHSM CU app ${token}`,
+  `PKCS11_PIN="a ${token}"`,
+  `HSM_PASSWORD=a&${token}`,
+  `Authorization: Bearer ${token}`,
+];
+
+const causes = [
+  ...['pkcs11.exceptions.DeviceRemoved', 'pkcs11.exceptions.NoSuchKey: No key', 'DeviceRemoved()'],
+  ...['err=CKR_ENCRYPTED_DATA_INVALID', 'err="CKR_DEVICE_ERROR"', 'rv=0x40; trying again'],
+  ...['result=CKR_KEY_HANDLE_INVALID, slot=1', 'ENGINE_by_id("cloudhsm") failed'],
+  '/opt/cloudhsm/lib64/libcloudhsm_pkcs11.so: cannot open shared object file',
+  'libcrypto.so.1.1: cannot open shared object file',
+  String.raw`C:\CloudHSM\cloudhsm_pkcs11.dll was not found`,
+  '80DB8A5C7F000000:error:13000080:engine routines::failed loading private key',
+  'Ed25519 key generation not available',
 ];
 
 const causesAfterValues = [
@@ -65,6 +100,9 @@ const causesAfterValues = [
   `{CKA_VALUE=«${key}»,CKA_VALUE_LEN=17}`,
   `Cookie: «a=1; x=${token}»; rv=CKR_TOKEN_NOT_PRESENT`,
   `cookie=«x=${token}»,CKR_TOKEN_NOT_PRESENT`,
+  `Cookie: «csrf_secret=abc» Connection refused`,
+  `{"cookie": «"x=${token}; csrf_secret=abc"»,"err":"CKR_DEVICE_ERROR"}`,
+  `«${jwt}»: CKR_SIGNATURE_INVALID`,
 ];
 
 const unchanged = [
@@ -91,6 +129,8 @@ const unchanged = [
   ...['apiKey: [Errno 2] No such file', 'apiKey: /etc/app/key: no such file'],
   ...['{"apiKey":"is required"}', '{"error":"no access_token","code":"E42"}'],
   ...['    id_token = session.sign(key, data)', 'cannot sign id_token:\nRET_MXN_AUTH_FAILED'],
+  ...['at com.example.KeyJwtSignerFactory.create.run', 'jwt=expired'],
+  ...causes.flatMap((one) => [`Error signing access token: ${one}`, `cannot read cookie: ${one}`]),
 ];
 
 function assertMasks(marked: string): void {
@@ -112,6 +152,21 @@ describe('a token, an API key, a cookie or the value of a key', () => {
   for (const text of unchanged)
     it(`is not seen in ${JSON.stringify(text)}`, () => assert.equal(maskSecrets(text), text));
 
+  for (const empty of emptyTokens)
+    it(`does not uncover the secret after an empty ${empty}`, () => {
+      for (const later of laterSecrets) {
+        const text = `${empty} ${later} gave CKR_DEVICE_ERROR`;
+        for (const shown of [text, JSON.stringify({ log: text })].map((one) => maskSecrets(one))) {
+          assert.doesNotMatch(shown, /Qm7x/);
+          assert.match(shown, /gave CKR_DEVICE_ERROR/);
+        }
+      }
+    });
+
+  it('does not uncover the password after it in a list', () => {
+    assert.doesNotMatch(maskSecrets(`[signer, --api-key=, --password, ${token}, sign]`), /Qm7x/);
+  });
+
   it('is masked in the dump of a PKCS #11 trace', () => {
     assertMasks(
       '    CKA_VALUE    00007ffd5b0e3a10 / 4\n    «00000000  8F 3A 91 C4  .:..»\n    CKA_TOKEN    True',
@@ -123,6 +178,7 @@ describe('a token, an API key, a cookie or the value of a key', () => {
       { apiKey: token },
       { token },
       { tokenValue: token },
+      { assertion: jwt },
       { auth: { client_token: token } },
       { req: { headers: { cookie: `theme=dark; x=${token}` }, cookies: { x: token } } },
       { res: { headers: { 'set-cookie': ['a=1', `x=${token}; Path=/`] } } },
@@ -170,6 +226,7 @@ describe('a token, an API key, a cookie or the value of a key', () => {
       { 'set-cookie': ['a=[1]', `x=${token}`] },
       { cookie: `a="1"; x=${token}` },
       { cookies: { x: token } },
+      { assertion: jwt },
       { cookie: 'a=1', password: token },
       { cookie: 'a=1', copy: token, msg: `apiKey: ${token}` },
     ])
@@ -181,6 +238,7 @@ describe('a token, an API key, a cookie or the value of a key', () => {
       `X-Api-Key: ${token}`,
       `Cookie: x=${token}`,
       `CKA_VALUE=${token}`,
+      `verifying ${jwt}`,
       `- --api-key\n- ${token}`,
     ];
     const lines = texts.flatMap((text) => `${'is up\n'.repeat(20)}${text}`.split('\n'));
