@@ -3,7 +3,7 @@ import type { RecordLog } from '../../cluster/record/recordLog';
 import { logIdentityOf } from '../../log/ordering/distinctEvents';
 import { streamsOf } from '../../log/table/pieceTally';
 
-/** Bounds the replay, which compares each user and key with each HSM. A cluster has at most 28 at a time. */
+/** Bounds the replay, which compares each user and key with each HSM. It is far above `maxHsmsPerCluster`, since HSMs are replaced. */
 export const maxNamedHsms = 10_000;
 /** So many logs that name no HSM are more likely the parts of a few. */
 const maxGuessedHsms = 1000;

@@ -1,12 +1,10 @@
 /** Files that name no HSM may be parts of one log, and each part alone has a false start and hides the gap before it. */
 import type { CheckCode } from '../../cluster/check/checks';
+import { maxHsmsPerCluster } from '../../log/syntax/hsmId';
 import { CheckedStream, type LocatedCheckFinding } from './checkedStream';
 import { sortIntoHsms } from './hsmsOfFiles';
 
 type Findings = readonly LocatedCheckFinding[];
-
-/** A cluster's limit. If more files than this begin mid-sequence, they are parts of a few HSMs' logs. */
-const maxHsms = 28;
 
 /** What a log looks like if several HSMs have written it, whatever the order of its files. */
 const contradictions: readonly CheckCode[] = [
@@ -30,7 +28,8 @@ export function recheckUnnamedFiles(
   hasPeriod: boolean,
 ): Findings {
   const files = [...found.keys()].filter(({ name }) => name === undefined);
-  const areParts = files.filter((file) => file.hasFound(['late-start'])).length > maxHsms;
+  // If more files begin mid-sequence than a cluster has HSMs, they are parts of a few HSMs' logs.
+  const areParts = files.filter((file) => file.hasFound(['late-start'])).length > maxHsmsPerCluster;
   // Handles alone do not prove that a file is mixed, because their meaning is only inferred.
   const maySplitFiles =
     hasPeriod && files.some((file) => file.hasFound([...signsOfMixing, 'reboot-decrease']));

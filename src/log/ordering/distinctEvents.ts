@@ -17,7 +17,7 @@ const pageBits = 6;
 const pageLength = 1 << pageBits;
 const poolLength = 256 * pageLength;
 
-/** A cluster has at most 28 HSMs. Events of further writers with the same numbers are kept by name. */
+/** A little more than `maxHsmsPerCluster`. Events of further writers with the same numbers are kept by name. */
 const maxPages = 32;
 
 interface Page {

@@ -1,5 +1,8 @@
 import { printable } from '../text/printable';
 
+/** The most HSMs that a cluster can have at a time. */
+export const maxHsmsPerCluster = 28;
+
 /**
  * The documented length, but a wider alphabet: AWS's own examples break the documented one. A
  * percent-encoded separator, such as `%2F`, may precede it.
