@@ -239,17 +239,26 @@ describe('verify', () => {
       }
     });
 
-    it('reads the evidence of 0.15.2, and verifies against it and its checkpoint', async () => {
-      const folder = 'test/fixtures/released/evidence-0.15.2';
-      for (const [logs, against] of [
-        [log, folder],
-        [log, `${folder}/checkpoint.json`],
-        [folder, log],
-      ] as const) {
-        const { code, stdout, stderr } = await runOnDisk(['verify', logs, '--against', against]);
-        assert.deepEqual([code, stderr], [0, '']);
-        assert.match(stdout, /^Events: 4 same\.$/m);
-      }
+    for (const release of ['0.15.2', '0.16.0'])
+      it(`reads the evidence of ${release}, and verifies against it and its checkpoint`, async () => {
+        const folder = `test/fixtures/released/evidence-${release}`;
+        for (const [logs, against] of [
+          [log, folder],
+          [log, `${folder}/checkpoint.json`],
+          [folder, log],
+        ] as const) {
+          const { code, stdout, stderr } = await runOnDisk(['verify', logs, '--against', against]);
+          assert.deepEqual([code, stderr], [0, '']);
+          assert.match(stdout, /^Events: 4 same\.$/m);
+        }
+      });
+
+    it('verifies against a checkpoint of 0.16.0 that carries an earlier one forward', async () => {
+      const against = 'test/fixtures/released/checkpoint-0.16.0.json';
+      const { code, stdout } = await runOnDisk(['verify', log, '--against', against]);
+      assert.equal(code, 0);
+      assert.match(stdout, /^Events: 4 same\.$/m);
+      assert.equal(parseCheckpoint(readFileSync(against, 'utf8')).previous?.length, 64);
     });
 
     it('verifies against a checkpoint of 0.12.0, and reads its cluster, predecessor and retention', async () => {
