@@ -107,7 +107,8 @@ function withPresentNames(
       ? found.filter((boot) => mayBeSameBoot(one, boot) && shareTime(one, boot))
       : [],
   );
-  // One word joined these HSMs, as the lack of a name does.
+  // If several HSMs had the same word, the checkpoint hashed their events as one boot. That boot gets no name here, so
+  // that it is compared with all of them together, like the boot of a log that names no HSM.
   const joined = new Set(holders.filter(({ length }) => length > 1).flat());
   const renamed = references.map((one, at) => {
     const [boot] = holders[at] ?? [];
