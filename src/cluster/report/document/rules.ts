@@ -52,6 +52,7 @@ export function buildNotTestedSection({ verdict, checkpoint }: DocumentFacts): D
       l10n.t(one.rule.title),
       one.reason,
     ]);
+  const tableIfAny: typeof table = (title, rules) => (rules.length > 0 ? table(title, rules) : []);
   const untested = untestedRules(verdict);
   const partly = verdict.notTested.filter((one) => !untested.includes(one));
   const times = { from: verdict.from, to: verdict.to, log: verdict.facts.record };
@@ -67,8 +68,8 @@ export function buildNotTestedSection({ verdict, checkpoint }: DocumentFacts): D
     ),
     blocks: [
       ...table(l10n.t('Rule'), untested),
-      ...table(l10n.t('Rules with findings, tested only in part'), partly),
-      ...table(l10n.t('Other rules, which were not applied'), unapplied),
+      ...tableIfAny(l10n.t('Rules with findings, tested only in part'), partly),
+      ...tableIfAny(l10n.t('Other rules, which were not applied'), unapplied),
       ...verdict.notes.filter((one) => !onFirstPage.includes(one)).map(note),
       heading(l10n.t('What no audit log of CloudHSM records')),
       ...buildDocTable(

@@ -26,6 +26,14 @@ function firstPage(markdown: string): string {
   return markdown.slice(0, markdown.indexOf('\n## '));
 }
 
+describe('the rules that a report has not tested', () => {
+  it('are not followed by “None.” for a table without rows @slow', async () => {
+    const [section = ''] = /^## Not tested[^]*?(?=^## )/m.exec(await report('md', story)) ?? [];
+    assert.match(section, /^\| Other rules, which were not applied /m);
+    assert.doesNotMatch(section, /^None\.$/m);
+  });
+});
+
 describe('the first page of a report', () => {
   let checkpoint = '';
   before(async () => {
