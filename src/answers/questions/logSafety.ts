@@ -2,6 +2,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatRetention, minRetentionDays } from '../../cluster/checkpoints/retention';
 import { formatLength, formatName, formatSender } from '../../cluster/phrases';
+import { describeHistoryLimit } from '../../cluster/findings/detect/calls/callWording';
 import {
   groupOfOne,
   type Observation,
@@ -9,7 +10,7 @@ import {
 } from '../../cluster/findings/detect/observations';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import { printable } from '../../log/text/printable';
-import { formatUtc, formatUtcDay } from '../../log/time/moments';
+import { formatUtc } from '../../log/time/moments';
 import { dayUsecs, msToUsecs } from '../../log/time/units';
 import { retentionDaysOf, retentionPolicyOf } from '../../log/trail/retentionCall';
 import {
@@ -41,10 +42,7 @@ export function observeLogSafety(
     : undefined;
   const tooOld =
     Math.max(fromUsecs, record.firstUsecs) < msToUsecs(safety.historyFromMs)
-      ? l10n.t(
-          'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
-          formatUtcDay(msToUsecs(safety.historyFromMs)),
-        )
+      ? describeHistoryLimit(msToUsecs(safety.historyFromMs))
       : undefined;
   const reasons = {
     'short-retention': settings.unread ?? unlisted,

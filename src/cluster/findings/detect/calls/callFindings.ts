@@ -23,7 +23,7 @@ import {
 import { isOpen, findingStartUsecs, type Finding } from '../finding';
 import type { ObservedItem, ObservationGroup, SourceCheck } from '../observations';
 import { callRules, classifyCalls, explainUncountedHsms, type ClassifiedCall } from './callRules';
-import { describeCalls } from './callWording';
+import { describeCalls, describeHistoryLimit } from './callWording';
 
 /** An occasion of more than this many times an identity's usual calls is not routine. */
 const manyCallsFactor = 3;
@@ -62,11 +62,7 @@ function explainUnreadPeriod(facts: RecordFacts, { sources }: ClusterCalls): str
   for (const { from, to, isLookUp } of all.toSorted((one, other) => one.from - other.from)) {
     // A file does not say which period it covers, so that is taken from its events.
     if (covered >= facts.endUsecs || from > to) continue;
-    if (isLookUp && from > covered)
-      return l10n.t(
-        'CloudTrail’s event history has only the last 90 days. Calls before {0} were not read.',
-        formatUtcDay(from),
-      );
+    if (isLookUp && from > covered) return describeHistoryLimit(from);
     if (from > covered + dayUsecs)
       return l10n.t(
         'The saved CloudTrail events have no call of CloudHSM from {0} to {1}, so that time may be missing.',
