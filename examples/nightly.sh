@@ -1,7 +1,7 @@
 #!/bin/sh
 # Watches the audit log of an AWS CloudHSM cluster. Run it every night: see docs/nightly.md.
 #
-#   nightly.sh [--first | --frequent] GROUP FOLDER [CONNECTION OPTION…]
+#   nightly.sh [--first | --frequent] GROUP FOLDER [--no-cloudtrail] [CONNECTION OPTION…]
 #
 # With --frequent it only audits the newest events, and can run every few minutes between two nights.
 # FOLDER keeps what one run hands to the next. Standard error is used only if the run fails.
@@ -109,6 +109,7 @@ audit_step() {
   name=$1
   shift
   [ -z "${CLOUDHSM_RULES:-}" ] || set -- "$@" --rules "$CLOUDHSM_RULES"
+  [ "$asks_trail" = yes ] || set -- "$@" --no-cloudtrail
   step "$name" audit "$group" --cache "${CLOUDHSM_CACHE:-$folder/cache}" "$@"
 }
 
@@ -188,9 +189,16 @@ write_checkpoint() {
   echo "The new checkpoint: $output"
 }
 
+# Takes --no-cloudtrail out of the arguments, because only audit accepts it.
+asks_trail=yes
+for word do
+  shift
+  if [ "$word" = --no-cloudtrail ]; then asks_trail=no; else set -- "$@" "$word"; fi
+done
+
 mode=
 case ${1:-} in --first | --frequent) mode=$1 && shift ;; esac
-[ $# -ge 2 ] || give_up "Usage: nightly.sh [--first | --frequent] GROUP FOLDER [CONNECTION OPTION…]"
+[ $# -ge 2 ] || give_up "Usage: nightly.sh [--first | --frequent] GROUP FOLDER [--no-cloudtrail] [CONNECTION OPTION…]"
 group=$1
 folder=$2
 shift 2
@@ -217,7 +225,8 @@ if [ "$mode" = --frequent ]; then
   tonight=$folder/frequent
   rm -rf "$tonight"
   mkdir "$tonight"
-  audit --refetch 1h --no-cloudtrail "$@"
+  asks_trail=no
+  audit --refetch 1h "$@"
 else
   mkdir -p "$folder/nights"
   tonight=$(mktemp -d "$folder/nights/$(date -u +%Y-%m-%dT%H%M%SZ)-XXXXXX")

@@ -37,14 +37,14 @@ const trailRules = new Set<string>([
   'kms-material-left',
 ]);
 
-/** Why CloudTrail did not answer, if an active rule needs it. */
+/** Why CloudTrail refused or did not answer, if an active rule needs it. */
 export function trailOutage(
   { rules }: Verdict,
   safety: GroupSafety | undefined,
 ): string | undefined {
   // These calls are asked for last, and a failure ends all look-ups.
-  const { isOutage, unread } = safety?.clusterCalls ?? {};
-  return isOutage && rules.rules.some(({ id }) => trailRules.has(id))
+  const { hasTrailFailed = false, isOutage = false, unread } = safety?.clusterCalls ?? {};
+  return (hasTrailFailed || isOutage) && rules.rules.some(({ id }) => trailRules.has(id))
     ? l10n.t('{0} To audit without these rules, add --no-cloudtrail.', unread ?? '')
     : undefined;
 }

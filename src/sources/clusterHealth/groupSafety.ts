@@ -31,6 +31,8 @@ interface CallResult<Value> {
   readonly unread?: string;
   /** Whether the failure is temporary, unlike a denied permission. */
   readonly isOutage?: boolean;
+  /** Whether CloudTrail was asked, and refused or did not answer. */
+  readonly hasTrailFailed?: true;
   /** Whether the answer may be for another account or region than the cluster's. */
   readonly mayBeCopy?: true;
   /** Whether CloudHSM refused to say if the cluster is here. */
@@ -247,7 +249,7 @@ async function lookUpCalls(
       if (failure !== undefined) break;
       const answer = await tryCall(collect(name, value), undefined);
       if (answer.unread === undefined) cut ??= answer.value;
-      else failure = answer;
+      else failure = { ...answer, hasTrailFailed: true };
     }
     return { ...(cut !== undefined && { unread: cut }), ...failure, value };
   };

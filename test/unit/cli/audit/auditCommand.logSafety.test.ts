@@ -214,11 +214,11 @@ describe('the audit of a log group’s protection', () => {
     assert.equal((await audit([...gate, '--baseline', 'last'], { last })).code, 0);
   });
 
-  it('lists rules as not tested if a permission is missing, and exits with 0', async () => {
+  it('lists rules as not tested if a permission is missing, and exits with 2 for CloudTrail', async () => {
     for (const operation of ['DescribeLogGroups', 'LookupEvents'])
       endpoint.faults.add({ kind: 'accessDenied' }, { operation });
     const { code, findings, notTested } = await auditSafety();
-    assert.deepEqual([code, findings], [0, []]);
+    assert.deepEqual([code, findings], [2, []]);
     assert.deepEqual(
       notTested.map((line) => line.replace(/ .*(logs:\w+|cloudtrail:\w+).*/, ' $1')),
       [
@@ -229,6 +229,13 @@ describe('the audit of a log group’s protection', () => {
         'protection-turned-off: cloudtrail:LookupEvents',
       ],
     );
+  });
+
+  it('passes if the settings are denied, and says so on standard error @slow', async () => {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+    const { code, stderr } = await audit(['--fail-on', 'high']);
+    assert.equal(code, 0);
+    assert.match(stderr, /retention and deletion protection were not tested.*DescribeLogGroups/);
   });
 
   it('says how far back it read a busy CloudTrail history, and keeps what it found @slow', async () => {

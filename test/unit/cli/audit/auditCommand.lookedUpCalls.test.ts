@@ -40,7 +40,7 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
       'medium: mallory deleted backup-x (DeleteBackup from 192.0.2.1).',
       'medium: mallory deleted backup-y (DeleteBackup from 192.0.2.1).',
     ]);
-    assert.match(untested[0]!.reason, /only the last 90 days/);
+    assert.match(untested[0]!.reason, /last 90 days\. Calls before \S+ \d\d:\d\d UTC were not/);
   });
 
   it('keep the incident id of a daily backup share when its oldest call expires', async () => {
@@ -91,7 +91,7 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
       );
     });
 
-    for (const kind of ['throttling', 'serviceUnavailable'] as const)
+    for (const kind of ['throttling', 'serviceUnavailable', 'accessDenied'] as const)
       it(`make --fail-on exit with 2 for ${kind}, or with 1 if there is a finding at that level`, async () => {
         endpoint.faults.add({ kind }, scope);
         const { code, stderr } = await runAudit('--fail-on', 'critical');
@@ -102,13 +102,13 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
       });
   });
 
-  it('are not tested without the permission', async () => {
+  it('are not tested without the permission, and pass --fail-on with --no-cloudtrail', async () => {
     endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     const { untested } = parseAudit((await runAudit('--format', 'json')).stdout);
     assert.equal(
       untested.filter(({ reason }) => reason.includes('cloudtrail:LookupEvents')).length,
       8,
     );
-    assert.equal((await runAudit('--fail-on', 'critical')).code, 0);
+    assert.equal((await runAudit('--fail-on', 'critical', '--no-cloudtrail')).code, 0);
   });
 });

@@ -91,11 +91,25 @@ describe('the nightly job @slow', () => {
     steal(5);
     const eventful = await nextNight();
     job.endpoint().faults.clear();
-    job.endpoint().faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     assert.deepEqual([quiet.code, eventful.code], [2, 1]);
     for (const { stderr } of [quiet, eventful])
       assert.match(stderr, /the rules that need CloudTrail were not tested/);
     assert.match(eventful.stderr, /New since the baseline.* key 5[^]*\[key-exported\]/);
+  });
+
+  it('fails if CloudTrail is denied, and passes with --no-cloudtrail, which only audit gets', async () => {
+    const { faults } = job.endpoint();
+    const removeFault = faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    const denied = await nextNight();
+    const skipped = await night(['--no-cloudtrail']);
+    removeFault();
+    assert.equal(denied.code, 2);
+    assert.match(denied.stderr, /cloudtrail:LookupEvents.* add --no-cloudtrail/);
+    assertQuiet(skipped);
+    assert.deepEqual(
+      commands.map((args) => `${args[0]} ${args.includes('--no-cloudtrail')}`),
+      ['verify false', 'audit true', 'audit true', 'checkpoint false'],
+    );
   });
 
   it('passes a night without events, and reports their key export when they arrive a night late', async () => {

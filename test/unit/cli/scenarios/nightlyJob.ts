@@ -60,8 +60,6 @@ export function useNightlyJob(earlierActivity: Scenario) {
       AWS_EC2_METADATA_DISABLED: 'true',
     });
     endpoint = await startEndpoint();
-    // A missing permission must not fail a night.
-    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
     folder = await temporaryFolder('nightly');
     relay = await startRelay(folder.path, async ({ args }) => {
       commands.push(args);

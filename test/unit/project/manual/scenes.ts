@@ -85,8 +85,15 @@ function trail(): readonly StoredTrailEvent[] {
 }
 
 async function prepareRecipes(reader: Reader): Promise<void> {
-  // No recipe shows what CloudTrail has.
-  reader.endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+  // The log group of a cluster that CloudHSM does not list would be reported as a copy.
+  for (const id of new Set(readPage('docs/recipes.md').match(/\bcluster-\w+/g)))
+    reader.endpoint.surroundings.clusters.push({
+      ClusterId: id,
+      State: 'ACTIVE',
+      HsmType: 'hsm2m.medium',
+      CreateTimestamp: new Date(0),
+      Hsms: [],
+    });
   fillWithRecipes(reader.endpoint, drill());
   reader.save('cloudhsm-rules.json', '{}');
   await prepareQuarter(reader);
