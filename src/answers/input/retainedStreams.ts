@@ -1,9 +1,14 @@
 import type { CachedStream } from '../../cluster/checkpoints/cachedDays';
-import type { BootName, Expiry } from '../../cluster/checkpoints/checkpoint';
+import type { BootName, Checkpoint } from '../../cluster/checkpoints/checkpoint';
 import type { ComparedRange } from '../../cluster/checkpoints/ranges';
-import { computeExpiry, type Retention } from '../../cluster/checkpoints/retention';
+import {
+  computeExpiry,
+  findStreamStartUsecs,
+  type Retention,
+} from '../../cluster/checkpoints/retention';
 import { getOrAdd, groupBy } from '../../log/collections/maps';
-import { dayMs, hourMs } from '../../log/time/units';
+import { hasHsmId } from '../../log/syntax/hsmId';
+import { dayMs, dayUsecs, hourMs } from '../../log/time/units';
 import type { ArchivedStreams } from '../../sources/archive/archivedStreams';
 import type { ArchiveReport } from '../../sources/archive/archiveReport';
 import type { OrderedFetch } from '../../sources/fetch/orderedFetch';
@@ -12,22 +17,21 @@ import type { UnreadRange } from '../../sources/fetch/rangeFetch';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import { eventKey, findVanishedEvents } from '../../sources/model/knownEvents';
 import type { StoredEvent } from '../../sources/model/logGroup';
-import { compareEvents } from '../../sources/model/storedEvents';
+import { compareEvents, parseEventUsecs, sequenceOf } from '../../sources/model/storedEvents';
 
 /** What a cache has added to a log group, and how the two differ. */
 export interface CacheComparison {
   readonly streams: readonly CachedStream[];
   /** The cached events that CloudWatch has changed, or lost before their time. */
   readonly differences: readonly ComparedRange[];
-  /** How many events only the cache had. */
-  readonly events: number;
+  /** How many audit events only the cache had, by UTC days since 1970. */
+  readonly events: ReadonlyMap<number, number>;
   /** The time of CloudWatch's oldest event, Unix ms. */
   readonly oldestFetchedMs: number;
 }
 
 interface ExpirySources {
-  /** As the checkpoint has recorded it. */
-  readonly saved: Expiry | undefined;
+  readonly checkpoint: Checkpoint;
   readonly retention: () => Promise<Retention | undefined>;
 }
 
@@ -41,7 +45,7 @@ const expiryMarginMs = hourMs;
 export class RetainedStreams {
   private readonly tallies = new Map<string, StreamTally>();
   private oldestFetchedMs = Infinity;
-  private cachedEvents = 0;
+  private readonly cachedEvents = new Map<number, number>();
 
   constructor(
     private readonly fetched: OrderedFetch,
@@ -72,13 +76,13 @@ export class RetainedStreams {
 
   /** Yields all events, oldest first. */
   async *events(): AsyncGenerator<readonly StreamEvent[], void, undefined> {
-    const { saved, retention } = this.expiry;
+    const { checkpoint, retention } = this.expiry;
     // The cache is opened first, because another run may add events to it that are newer than the fetch.
     const pairs = pairByTime(this.archived.storedEvents(), this.watchOldest());
     for await (const [cached, fetched] of pairs) {
-      const expiry = computeExpiry(saved, await retention(), this.oldestFetchedMs);
+      const expiry = computeExpiry(checkpoint.expiry, await retention(), this.oldestFetchedMs);
       const expired = this.compare(fetched, cached, (expiry?.before ?? -Infinity) + expiryMarginMs);
-      this.cachedEvents += expired.length;
+      this.countCached(expired);
       const events = [...expired, ...fetched];
       if (expired.length > 0) events.sort((one, other) => compareEvents(one.event, other.event));
       if (events.length > 0) yield events;
@@ -102,7 +106,11 @@ export class RetainedStreams {
     const byStream = groupBy(fetched, ({ stream }) => stream.name);
     const expired: StreamEvent[] = [];
     for (const [name, entries] of groupBy(cached, ({ stream }) => stream.name)) {
-      const tally = getOrAdd(this.tallies, name, () => new StreamTally(name));
+      const tally = getOrAdd(
+        this.tallies,
+        name,
+        () => new StreamTally(name, this.expiry.checkpoint),
+      );
       const kept = byStream.get(name)?.map(({ event }) => event) ?? [];
       const keys = new Set(kept.map(eventKey));
       const times = new Set(kept.map(({ timestamp }) => timestamp));
@@ -111,13 +119,33 @@ export class RetainedStreams {
       for (const { stream, event } of entries) {
         if (event.timestamp < expiryMs) tally.days.add(dayOf(event));
         if (keys.has(eventKey(event))) continue;
-        if (event.timestamp < expiryMs && vanished.has(event))
-          expired.push({ stream, event, isCached: true });
+        const isOld = event.timestamp < expiryMs || this.hasExpiredEarlier(event, tally);
+        if (isOld && vanished.has(event)) expired.push({ stream, event, isCached: true });
         else if (times.has(event.timestamp)) tally.addDifference(event, 'changed');
         else if (!this.isUnread(name, event)) tally.addDifference(event, 'missing');
       }
     }
     return expired;
+  }
+
+  /**
+   * If the retention was raised before the first checkpoint, only the cache knows what had expired. It is believed only
+   * about events before those of the checkpoint, so it cannot stand in for one that CloudWatch has lost since.
+   */
+  private hasExpiredEarlier(event: StoredEvent, { checkpointFromUsecs }: StreamTally): boolean {
+    return (
+      event.timestamp < this.archived.expiredBeforeMs + expiryMarginMs &&
+      parseEventUsecs(event) < checkpointFromUsecs
+    );
+  }
+
+  private countCached(expired: readonly StreamEvent[]): void {
+    for (const { stream, event } of expired) {
+      const isAuditEvent = hasHsmId(stream.name) || sequenceOf(event) !== undefined;
+      if (!isAuditEvent) continue;
+      const day = Math.floor(Number(parseEventUsecs(event)) / dayUsecs);
+      this.cachedEvents.set(day, (this.cachedEvents.get(day) ?? 0) + 1);
+    }
   }
 
   private isUnread(name: string, { timestamp }: StoredEvent): boolean {
@@ -133,9 +161,15 @@ class StreamTally {
   /** The days with expired events. */
   readonly days = new Set<number>();
   readonly differences = new Map<string, ComparedRange>();
+  /** The checkpoint has no earlier event of this stream. */
+  readonly checkpointFromUsecs: number;
   private readonly boot: BootName;
 
-  constructor(readonly name: string) {
+  constructor(
+    readonly name: string,
+    checkpoint: Checkpoint,
+  ) {
+    this.checkpointFromUsecs = findStreamStartUsecs(checkpoint, name);
     this.boot = { kind: 'unnumbered', hsm: name, rebootCounter: undefined };
   }
 

@@ -108,7 +108,7 @@ export function openGroupLog(
       if (source === undefined) return undefined;
       const cluster = parseGroupOperand(name);
       const safety = await readGroupSafety(source, cluster, hasKeyStore, undefined, asksTrail);
-      if (safety !== undefined) printNote(io, ...describeOutages(safety));
+      if (safety !== undefined) printNote(io, ...describeUntested(safety));
       return safety;
     },
     retention,
@@ -174,17 +174,14 @@ export function openGroupLog(
 }
 
 /** A job that reads only the exit code and standard error would otherwise miss these untested rules. */
-function* describeOutages({ settings, streams }: GroupSafety): Iterable<string> {
-  if (settings.isOutage)
+function* describeUntested({ settings, streams }: GroupSafety): Iterable<string> {
+  if (settings.unread !== undefined)
     yield l10n.t(
       'the log group’s retention and deletion protection were not tested. {0}',
-      settings.unread ?? '',
+      settings.unread,
     );
-  if (streams.isOutage)
-    yield l10n.t(
-      'the creation times of the log streams were not tested. {0}',
-      streams.unread ?? '',
-    );
+  if (streams.unread !== undefined)
+    yield l10n.t('the creation times of the log streams were not tested. {0}', streams.unread);
 }
 
 /** Says what is missing among the events that have been yielded so far. */
@@ -255,7 +252,6 @@ async function createGroupFetch(
   const named = names?.map((name) => listed.find((one) => one.name === name) ?? { cluster, name });
   if (checkpoint === undefined) return { fetched: archived, streams: named ?? listed };
   const whole = { source, streams: listed, range: allTime, signal, onRetry: retryReporter(io) };
-  const expiry = { saved: checkpoint.expiry, retention };
-  const fetched = new RetainedStreams(new OrderedFetch(whole), archived, expiry);
+  const fetched = new RetainedStreams(new OrderedFetch(whole), archived, { checkpoint, retention });
   return { fetched, streams: listed };
 }

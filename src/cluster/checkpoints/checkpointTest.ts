@@ -17,7 +17,13 @@ import {
   formatUncompared,
   type RangeVerdict,
 } from './ranges';
-import { type AuditedTimes, formatVerifiedShare, measureVerifiedShare } from './verifiedShare';
+import {
+  type AuditedTimes,
+  formatVerifiedShare,
+  measureVerifiedShare,
+  sumEvents,
+  touchesDay,
+} from './verifiedShare';
 
 const rule = 'log-changed';
 
@@ -35,8 +41,8 @@ export interface CheckpointTest {
   readonly ranges: readonly ComparedRange[];
   /** A sentence, if the log group’s retention has become too short since. */
   readonly shortened?: string | undefined;
-  /** How many expired events a cache has added to the log group. */
-  readonly cachedEvents?: number | undefined;
+  /** How many expired audit events a cache has added to the log group, by UTC days since 1970. */
+  readonly cachedEvents?: ReadonlyMap<number, number> | undefined;
   /** Why nothing at all was compared, in printable sentences. */
   readonly refusal?: string | undefined;
 }
@@ -175,17 +181,31 @@ export function checkpointNotes(test: CheckpointTest, times: AuditedTimes): read
     ],
     incomplete: [l10n.t('Not verified: the log could not be fully compared with {0}.', checkpoint)],
   }[test.result];
-  const { cachedEvents = 0 } = test;
-  if (cachedEvents > 0)
-    notes.push(
-      l10n.t('Expired events that were read from the cache: {0}.', formatInteger(cachedEvents)),
-    );
-  if (test.events.expired > 0)
-    notes.push(l10n.t('Expired events are not verified: {0}.', formatInteger(test.events.expired)));
   return notes.concat(
+    describeExpiredEvents(test, times),
     describeUncoveredEvents(test.ranges, 'checkpoint') ?? [],
     describeLateEvents(test.ranges) ?? [],
   );
+}
+
+/** Counts like the verified share that it stands beside: the audit events of the period's days. */
+function describeExpiredEvents(
+  { ranges, cachedEvents }: CheckpointTest,
+  times: AuditedTimes,
+): readonly string[] {
+  let cached = 0;
+  for (const [day, events] of cachedEvents ?? []) if (touchesDay(times, day)) cached += events;
+  const expired = sumEvents(
+    ranges.filter(
+      ({ verdict, boot, day }) =>
+        verdict === 'expired' && boot.kind !== 'certificates' && touchesDay(times, day),
+    ),
+  );
+  return [
+    cached > 0 &&
+      l10n.t('Expired events that were read from the cache: {0}.', formatInteger(cached)),
+    expired > 0 && l10n.t('Expired events are not verified: {0}.', formatInteger(expired)),
+  ].filter((note) => note !== false);
 }
 
 function describeUnchanged(test: CheckpointTest, times: AuditedTimes): string {

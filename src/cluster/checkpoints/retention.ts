@@ -1,8 +1,9 @@
 /** What the retention of a log group, now and at its checkpoint, says about absent events. */
 import * as l10n from '@vscode/l10n';
+import { hsmIdIn } from '../../log/syntax/hsmId';
 import { formatInteger } from '../../log/text/quantities';
 import { dayMs, msToUsecs } from '../../log/time/units';
-import type { Checkpoint, Expiry } from './checkpoint';
+import { type Checkpoint, checkpointTimes, type Expiry } from './checkpoint';
 
 /** Expired events linger this long. Source: CloudWatch Logs API Reference, PutRetentionPolicy. */
 export const maxLingerMs = 3 * dayMs;
@@ -33,6 +34,22 @@ export function computeExpiry(
     days,
     before: Math.max(readAtMs - days * dayMs, sinceSaved, saved?.before ?? -Infinity),
   };
+}
+
+/**
+ * The time (Unix µs) before which a stream's events may have expired when the checkpoint was made: they are older than
+ * all that it has of that stream. Because expired events linger, the streams of a checkpoint may begin days apart.
+ */
+export function findStreamStartUsecs(checkpoint: Checkpoint, stream: string): number {
+  const own = checkpoint.boots.filter(({ kind, hsm = '' }) => {
+    const isUnnamed = hsmIdIn(hsm) === undefined && kind !== 'certificates';
+    return isUnnamed || hsmIdIn(hsm) === hsmIdIn(stream);
+  });
+  return Math.min(
+    checkpointTimes({ ...checkpoint, boots: own }).from,
+    checkpointTimes(checkpoint).from + msToUsecs(maxLingerMs),
+    msToUsecs(checkpoint.made),
+  );
 }
 
 /** Whether all events of a checkpoint have expired by the retention that it recorded. */

@@ -28,7 +28,7 @@ export function measureVerifiedShare(
 ): VerifiedShare {
   const ranges = test.ranges.filter(({ day, verdict }) => {
     const start = from === -Infinity && verdict === 'expired' ? log.firstUsecs : from;
-    return (day + 1) * dayUsecs > start && day * dayUsecs < to;
+    return touchesDay({ from: start, to }, day);
   });
   const counted = ranges.filter(({ boot }) => boot.kind !== 'certificates');
   const isOlder = msToUsecs(test.madeAtMs) < from;
@@ -37,6 +37,11 @@ export function measureVerifiedShare(
     (from > log.firstUsecs && from % dayUsecs !== 0) ||
     (to <= log.lastUsecs && to % dayUsecs !== 0);
   return { ranges, same, verified: sumEvents(same), total: sumEvents(counted), isCut };
+}
+
+/** @param day UTC days since 1970 */
+export function touchesDay({ from, to }: UsecsRange, day: number): boolean {
+  return (day + 1) * dayUsecs > from && day * dayUsecs < to;
 }
 
 export function sumEvents(ranges: readonly ComparedRange[]): number {

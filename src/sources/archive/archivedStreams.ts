@@ -59,6 +59,8 @@ interface OpenedStreams {
 /** Reads whole streams through an archive, and fetches only what it lacks. */
 export class ArchivedStreams {
   unread: readonly UnreadRange[] = [];
+  /** The time before which the cache has seen events expire, Unix ms. It is set before the first event is yielded. */
+  expiredBeforeMs = -Infinity;
   readonly report = new ArchiveReport();
   private readonly directory: DirectoryOptions;
   private readonly archive: EventArchive;
@@ -121,6 +123,7 @@ export class ArchivedStreams {
         ),
       );
     const expiry = await this.renewExpiry(folders);
+    this.expiredBeforeMs = expiry.expiredBefore;
     // First, so that a run which fails still reports them.
     const deleted = await this.openDeleted(folders.findUnlisted(listed), expiry);
     const known = [...listed, ...deleted.map(({ stream }) => stream)].map(({ name }) => name);

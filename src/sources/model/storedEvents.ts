@@ -27,14 +27,15 @@ export function isEndMarker({ message }: StoredEvent): boolean {
   return /^Opcode\s*:\s*(\w*)/m.exec(message)?.[1] === 'END_MARKER_OPCODE';
 }
 
+/** The time in the event's text, or else CloudWatch's timestamp. Unix µs. */
+export function parseEventUsecs({ timestamp, message }: StoredEvent): bigint {
+  const usecs = usecsPart.exec(message.slice(0, headLength))?.[1];
+  return usecs === undefined ? BigInt(timestamp) * 1000n : BigInt(usecs);
+}
+
 /** Parses the event's own time and sequence number, if present. */
 function parseSortKey(event: StoredEvent): SortKey {
-  const { timestamp, message } = event;
-  const usecs = usecsPart.exec(message.slice(0, headLength))?.[1];
-  return {
-    usecs: usecs === undefined ? BigInt(timestamp) * 1000n : BigInt(usecs),
-    sequence: sequenceOf(event) ?? 0n,
-  };
+  return { usecs: parseEventUsecs(event), sequence: sequenceOf(event) ?? 0n };
 }
 
 /**

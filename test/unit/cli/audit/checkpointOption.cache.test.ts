@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { statSync, truncateSync, writeFileSync } from 'node:fs';
+import { hourMs } from '../../../../src/log/time/units';
 import { logGroup } from '../../../fixtures/containers/storedEvents';
 import { until } from '../../../host/until';
 import { type Outcome, runOnDisk } from '../fakeIo';
@@ -34,6 +35,23 @@ describe('a log group of which two thirds have expired @slow', () => {
       assertOutcome(outcome, 0, /^Verified: all 162 events are unchanged/m);
       assert.match(outcome.stdout, /^Expired events that were read from the cache: 120\.$/m);
       assertOutcome(await runOnDisk(['summary', group.pathOf('cache')]), 0, /^Events +180$/m);
+    });
+
+    it('counts only the cached and the expired events of the period', async () => {
+      await group.fillCache([27]);
+      group.goTo(30);
+      const countsSince = async (day: string) => {
+        const { stdout } = await group.auditWithCache('--since', day, '--until', '2026-03-28');
+        return stdout.match(/^Expired events .*/gm);
+      };
+      assert.deepEqual(await countsSince('2026-03-16'), [
+        'Expired events that were read from the cache: 18.',
+        'Expired events are not verified: 12.',
+      ]);
+      assert.deepEqual(await countsSince('2026-03-20'), [
+        'Expired events that were read from the cache: 6.',
+      ]);
+      assert.equal(await countsSince('2026-03-21'), null);
     });
 
     it('shows no unverified events in the chart of a verified period', async () => {
@@ -177,6 +195,54 @@ describe('a log group of which two thirds have expired @slow', () => {
       group.retentionDays = 365;
       group.goTo(30, 20);
       assertOutcome(await group.auditWithCache('--until', '2026-03-28'), 0, /^Verified: all 162/m);
+    });
+  });
+
+  describe('whose retention was raised before its first checkpoint', () => {
+    /** CloudWatch has the events from day 20 on. */
+    async function raiseAndWriteCheckpoint(): Promise<void> {
+      await group.fillCache(nights);
+      group.retentionDays = 365;
+      group.goTo(30, 20);
+      const { stdout } = await runOnDisk(['checkpoint', logGroup]);
+      writeFileSync(group.pathOf('checkpoint.json'), stdout);
+    }
+
+    /** Moves CloudWatch's timestamps away from the times that the HSMs printed. */
+    function shiftTimestamps(hours: number): void {
+      for (const [name, events] of group.streams) {
+        const shifted = events.map((one) => ({
+          ...one,
+          timestamp: one.timestamp + hours * hourMs,
+        }));
+        group.streams.set(name, shifted);
+      }
+    }
+
+    for (const hours of [0, 13]) {
+      it(`gets its expired events from the cache, if they were stamped ${hours} hours late`, async () => {
+        shiftTimestamps(hours);
+        await raiseAndWriteCheckpoint();
+        group.goTo(31, 20);
+        assertOutcome(await group.auditWithCache(), 0, /read from the cache: 1\d\d\.$/m);
+      });
+    }
+
+    for (const hours of [0, -1]) {
+      it(`reports the loss of the checkpoint’s first day, if it was stamped ${-hours} hours early`, async () => {
+        shiftTimestamps(hours);
+        await raiseAndWriteCheckpoint();
+        group.remove(first, 20, 20.5);
+        group.goTo(31, 20);
+        assertOutcome(await group.auditWithCache(), 1, /An event of hsm-a+ is gone \(2026-03-21,/);
+      });
+    }
+
+    it('reports old events that were removed while the retention was long', async () => {
+      group.retentionDays = 365;
+      await raiseAndWriteCheckpoint();
+      group.goTo(31, 20);
+      assertOutcome(await group.auditWithCache(), 1, /CloudWatch has lost 40 events of hsm-a+ /);
     });
   });
 
