@@ -1,4 +1,3 @@
-import * as l10n from '@vscode/l10n';
 import { type LoadedRules, defaultRules } from '../../cluster/findings/rules/rule';
 import { exportSteps, type EventList, type ExportFormat } from './exportedEvents';
 import { inSlices, type Slicing } from '../../log/collections/slices';
@@ -9,6 +8,7 @@ import {
   replayEvidence,
   renderEvidenceReport,
 } from './evidenceRecord';
+import { renderReadme } from './evidenceReadme';
 import { sha256 } from '../../sources/files/sha256';
 import type { RawSource } from './rawSource';
 import {
@@ -83,6 +83,7 @@ export async function buildEvidenceFiles(
   // The raw bytes were read after the events.
   await set.assertUnchanged();
   const record = await run(replayEvidence(set, raw));
+  const period = parseSearch(search, clockOfNow(msToUsecs(nowMs))).time;
   const sources: EvidenceSource[] = [];
   const sourceByLog: EvidenceSource[] = [];
   for (const one of new Set(raw)) {
@@ -97,7 +98,7 @@ export async function buildEvidenceFiles(
       ...(await add(`source-${sources.length + 1}-${name}`, bytes)),
       ...countEvidenceEvents(list.logs, rows),
       ...known,
-      ...assessCompleteness(record, logs, known),
+      ...assessCompleteness(record, logs, known, period.from),
       decodedFromTheseBytes: new TextDecoder().decode(bytes) === named?.log.text,
     };
     // The report has a finding for these, and must not call the source unread.
@@ -111,7 +112,6 @@ export async function buildEvidenceFiles(
   const decoded = await add(fileNames.decoded, await exportAs('ndjson', 0));
   const table = await add(fileNames.table, await exportAs('csv', 0.5));
   const { rules = defaultRules, safety, audit } = request;
-  const period = parseSearch(search, clockOfNow(msToUsecs(nowMs))).time;
   const paths = raw.map(({ path }) => path);
   const options = { ...rules, safety, audit, period, paths, version };
   const report = Number.isFinite(record?.firstUsecs)
@@ -132,62 +132,16 @@ export async function buildEvidenceFiles(
     selection: isSelection,
     verify: `sha256sum -c ${fileNames.checksums}`,
   };
+  const readme = renderReadme(manifest, {
+    hasHiddenNames: record?.hiddenNames.isEmpty === false,
+    comparison: audit?.checkpoint,
+  });
   const others = [
     table,
     ...[report, checkpoint].filter((file) => file !== undefined),
     await add(fileNames.manifest, encoder.encode(formatManifest(manifest))),
-    await add(fileNames.instructions, encoder.encode(renderReadme(manifest))),
+    await add(fileNames.instructions, encoder.encode(readme)),
   ];
   files.set(fileNames.checksums, encoder.encode(formatChecksums([...sources, decoded, ...others])));
   return files;
-}
-
-function renderReadme({ sources, report, checkpoint }: EvidenceManifest): string {
-  return [
-    l10n.t('Evidence from AWS CloudHSM audit logs.'),
-    '',
-    l10n.t(
-      'source-…: each log, byte by byte as it was stored or fetched. Where manifest.json says "whole": false, it is a part of its log: "range", "excerpt" and "missing" say which. Where it says "complete": false, events of the time that was asked for are not there: "gaps" and "missing" name them.',
-    ),
-    ...(sources.some(({ fromCache }) => fromCache)
-      ? [
-          l10n.t(
-            '"fromCache" in manifest.json says which events of a log were read from a cache, and not from CloudWatch.',
-          ),
-        ]
-      : []),
-    l10n.t(
-      'events.ndjson: the events, decoded, one JSON object a line. events.csv: the same for a spreadsheet, with "by": who sent the command. "inferred" follows from the login that it names.',
-    ),
-    report
-      ? l10n.t(
-          'report.html: who did what, which users and keys there were, and what to ask about, for a browser.',
-        )
-      : l10n.t(
-          'There is no report: that needs the events of one cluster’s HSMs, with their times.',
-        ),
-    checkpoint
-      ? l10n.t('checkpoint.json: hashes of the events by HSM and day, without their text.')
-      : l10n.t(
-          'There is no checkpoint: that needs the original text of one cluster’s logs, not the results of a search.',
-        ),
-    l10n.t('manifest.json: where the logs are from, how many events, what was left out, and when.'),
-    '',
-    l10n.t('To see that no file was changed, run in this folder:'),
-    '',
-    '  sha256sum -c SHA256SUMS        (Linux)',
-    '  shasum -a 256 -c SHA256SUMS    (macOS)',
-    '  Get-FileHash -Algorithm SHA256 FILE    (PowerShell)',
-    '',
-    l10n.t(
-      'This shows that the files are as they were exported. Who could change them also could make new checksums: keep SHA256SUMS, or its own checksum, in another place.',
-    ),
-    '',
-    l10n.t(
-      'To see that the log itself has not changed since, use “CloudHSM: Verify Logs…” in VS Code, or run in this folder:',
-    ),
-    '',
-    '  cloudhsm-logs verify CLUSTER_OR_FILES --against .',
-    '',
-  ].join('\n');
 }

@@ -30,16 +30,21 @@ export function* replayEvidence(
   return set.refusal !== undefined || sources.some(isFiltered) ? undefined : yield* set.record();
 }
 
-/** Whether a source has every requested event, and its gaps. */
+/**
+ * Whether a source has every requested event, and its gaps.
+ * @param periodFromUsecs the start of the report's period
+ */
 export function assessCompleteness(
   record: ClusterRecord | undefined,
   logs: readonly number[],
   source: SourceFacts,
+  periodFromUsecs = -Infinity,
 ): Pick<EvidenceSource, 'complete' | 'gaps'> {
   const { complete, range, excerpt } = source;
   const isPart = range !== undefined || excerpt !== undefined || complete !== true;
   const gaps = (record?.gaps ?? []).filter((gap) => {
-    // Events before the start of an excerpt were not requested, so they are not a gap.
+    // Events before the start of the period or of an excerpt were not requested, so they are not a gap.
+    if (gap.isBeginning && gap.to <= periodFromUsecs) return false;
     const isBefore = record?.hsms.some(
       ({ name, firstUsecs }) => name === gap.hsm && firstUsecs === gap.to,
     );
@@ -48,9 +53,13 @@ export function assessCompleteness(
   const isComplete = complete && gaps.length === 0;
   const from = range?.from === undefined ? -Infinity : msToUsecs(Date.parse(range.from));
   const to = range?.to === undefined ? Infinity : msToUsecs(Date.parse(range.to));
-  const isBlind = record?.blind.whyUnproven(from, to - 1, record.hsms) !== undefined;
+  // Without a record, no gap was looked for. Only a search's result is complete without that.
+  const isUncounted =
+    record === undefined
+      ? !isFiltered(source)
+      : record.isMixed || record.blind.whyUnproven(from, to - 1, record.hsms) !== undefined;
   return {
-    complete: isComplete === true && isBlind ? undefined : isComplete,
+    complete: isComplete === true && isUncounted ? undefined : isComplete,
     ...(gaps.length > 0 && { gaps: gaps.map(gapFacts) }),
   };
 }

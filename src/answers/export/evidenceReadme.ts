@@ -1,0 +1,99 @@
+import * as l10n from '@vscode/l10n';
+import type { CheckpointTest } from '../../cluster/checkpoints/checkpointTest';
+import { adviseOnExpiry, formatVerifyCommand } from './keptCheckpoint';
+import type { EvidenceManifest } from './manifest';
+
+interface ReadmeFacts {
+  /** Whether the logs have a user name that reports hide, because it looks like a password. */
+  readonly hasHiddenNames: boolean;
+  /** Undefined unless the audit compared the logs with a checkpoint. */
+  readonly comparison: CheckpointTest | undefined;
+}
+
+/** The text of README.txt: what an evidence folder holds, and how to verify it. */
+export function renderReadme(
+  { sources, report, checkpoint }: EvidenceManifest,
+  { hasHiddenNames, comparison }: ReadmeFacts,
+): string {
+  return [
+    l10n.t('Evidence from AWS CloudHSM audit logs.'),
+    '',
+    ...(hasHiddenNames
+      ? [
+          l10n.t(
+            'A user name in these logs looks like a password. The report hides it, but the logs and the decoded events are not masked. Change that password before you pass this folder on.',
+          ),
+          '',
+        ]
+      : []),
+    l10n.t(
+      'source-…: each log, byte by byte as it was stored or fetched. Where manifest.json says "whole": false, it is a part of its log: "range", "excerpt" and "missing" say which. Where it says "complete": false, events of the time that was asked for are not there: "gaps" and "missing" name them.',
+    ),
+    ...(sources.some(({ gaps }) => gaps)
+      ? [
+          l10n.t(
+            '"gaps" can name more events than the report calls missing. The report counts neither those outside its period, nor those before the first event of an HSM.',
+          ),
+        ]
+      : []),
+    ...(sources.some(({ fromCache }) => fromCache)
+      ? [
+          l10n.t(
+            '"fromCache" in manifest.json says which events of a log were read from a cache, and not from CloudWatch.',
+          ),
+        ]
+      : []),
+    l10n.t(
+      'events.ndjson: the events, decoded, one JSON object a line. events.csv: the same for a spreadsheet, with "by": who sent the command. "inferred" follows from the login that it names.',
+    ),
+    report
+      ? l10n.t(
+          'report.html: who did what, which users and keys there were, and what to ask about, for a browser.',
+        )
+      : l10n.t(
+          'There is no report: that needs the events of one cluster’s HSMs, with their times.',
+        ),
+    checkpoint
+      ? l10n.t('checkpoint.json: hashes of the events by HSM and day, without their text.')
+      : l10n.t(
+          'There is no checkpoint: that needs the original text of one cluster’s logs, not the results of a search.',
+        ),
+    l10n.t('manifest.json: where the logs are from, how many events, what was left out, and when.'),
+    '',
+    l10n.t('To see that no file was changed, run in this folder:'),
+    '',
+    '  sha256sum -c SHA256SUMS        (Linux)',
+    '  shasum -a 256 -c SHA256SUMS    (macOS)',
+    '  Get-FileHash -Algorithm SHA256 FILE    (PowerShell)',
+    '',
+    l10n.t(
+      'This shows that the files are as they were exported. Who could change them also could make new checksums: keep SHA256SUMS, or its own checksum, in another place.',
+    ),
+    '',
+    ...(checkpoint ? [...explainKeptCheckpoint(comparison), ''] : []),
+    l10n.t(
+      'To see that the log itself has not changed since, use “CloudHSM: Verify Logs…” in VS Code, or run in this folder:',
+    ),
+    '',
+    '  cloudhsm-logs verify CLUSTER_OR_FILES --against .',
+    '',
+  ].join('\n');
+}
+
+function explainKeptCheckpoint(comparison: CheckpointTest | undefined): readonly string[] {
+  const { explanation, since } = adviseOnExpiry(comparison?.ranges ?? []) ?? {};
+  const caveat =
+    comparison === undefined
+      ? l10n.t(
+          'Events of that checkpoint that had expired before this export count as missing. To give up their days unverified, add --since and the day after the last of them.',
+        )
+      : explanation;
+  return [
+    l10n.t(
+      'To compare these logs with a checkpoint that was kept in another place, run the following in this folder. checkpoint.json will not do, because it was made from these logs.',
+    ),
+    ...(caveat === undefined ? [] : [caveat]),
+    '',
+    `  ${formatVerifyCommand('.', 'KEPT_CHECKPOINT', since)}`,
+  ];
+}
