@@ -1,7 +1,8 @@
 /** Turns what the sources of some logs have left out into blind stretches, by the clocks of the HSMs. */
 import { groupBy } from '../../log/collections/maps';
 import { isHsmName } from '../../log/syntax/hsmId';
-import { hourUsecs } from '../../log/time/units';
+import { maxCacheLagMs } from '../../log/time/cacheLag';
+import { hourUsecs, msToUsecs } from '../../log/time/units';
 import type { BlindStretch, ReplayedHsms } from './blindStretches';
 import { type LeftOutTime, logOf, type RecordLog } from './recordLog';
 import type { Hsm, HsmGap } from './tables/hsms';
@@ -9,8 +10,6 @@ import type { Hsm, HsmGap } from './tables/hsms';
 type ReplayedLogs = ReplayedHsms & { readonly logs: readonly RecordLog[] };
 
 const always = { from: -Infinity, to: Infinity };
-/** Even one run reads its streams one after the other, and the clocks of the HSMs differ from CloudWatch's. */
-const maxBriefUsecs = hourUsecs;
 
 /** Each time once, although every log of a log group has those of all its streams. */
 export function listLeftOutTimes(logs: readonly RecordLog[]): readonly LeftOutTime[] {
@@ -56,7 +55,7 @@ function limitToHsm(stretch: BlindStretch, hsm: Hsm | undefined): BlindStretch |
 function placeCacheEnd({ from }: LeftOutTime, hsm: Hsm, record: ReplayedLogs): BlindStretch | [] {
   const { leftOut = [] } = record.logs[logOf(hsm.lastEvent)] ?? {};
   if (!leftOut.some((one) => one.hsm === hsm.name && one.cause === 'cache-end')) return [];
-  const isBrief = record.lastUsecs < Math.max(from, hsm.lastUsecs) + maxBriefUsecs;
+  const isBrief = record.lastUsecs < Math.max(from, hsm.lastUsecs) + msToUsecs(maxCacheLagMs);
   return limitToHsm({ cause: 'unfetched', hsm: hsm.name, from, to: Infinity, isBrief }, hsm);
 }
 

@@ -1,10 +1,10 @@
 /** Reads the folder of `--cache` without the service, and changes nothing in it. */
 import * as path from 'node:path';
 import { getOrAdd } from '../../log/collections/maps';
+import { maxCacheLagMs } from '../../log/time/cacheLag';
 import type { MsRange } from '../../log/time/units';
 import { diskDirectory } from '../cache/cacheDirectory';
 import { nodeCacheFiles } from '../cache/cacheFiles';
-import { settleMs } from '../cache/streamCache';
 import { DamagedLabel, groupKey, type StreamLabel } from '../cache/streamLabel';
 import { mergeCachedStreams, type StreamEvent } from '../fetch/streamMerge';
 import { type Cluster, clusterFromLogGroup } from '../model/logGroup';
@@ -43,7 +43,7 @@ export class OfflineArchive {
 
   /** The streams that were last read well before that, and when. */
   get outdated(): readonly { readonly stream: string; readonly timeMs: number }[] {
-    const limitMs = this.filledUntilMs - settleMs;
+    const limitMs = this.filledUntilMs - maxCacheLagMs;
     const all = Array.from(this.lastReadings, ([stream, timeMs]) => ({ stream, timeMs }));
     return all.filter(({ timeMs }) => timeMs < limitMs);
   }
