@@ -71,7 +71,7 @@ export function describeEndedExceptions({ findings }: Incident): readonly string
 }
 
 function formatUnreadRemark({ findings, unread, unreadEdges, timeUsecs, lastUsecs }: Incident) {
-  // A lapse is that time itself.
+  // An incident about expired events already says that their time was not read, so the remark would only repeat it.
   if (findings.some(({ plain }) => plain.fault === 'expired-unseen')) return false;
   if (unreadEdges.mayBeOlder)
     return l10n.t('It may have begun earlier, in the time that was not read.');

@@ -52,7 +52,8 @@ export function isExplained(
     0,
   );
   if (isMajority(lost, part.to - part.from)) return true;
-  // Work that a whole log showed may be left out of a blind part. Where all is blind, like is compared with like.
+  // If the log is blind during the silence, as in a query's result, the work may have gone on unseen. That is no excuse if
+  // the log was just as blind when the work began, because it showed the work then.
   const whose = verb === 'login' ? 'any HSM' : facts.record.hsms;
   const isBlind = (time: number): boolean =>
     facts.blind.whyUnproven(time, time, whose) !== undefined;
