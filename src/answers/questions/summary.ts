@@ -1,3 +1,4 @@
+import { KnownUsers } from '../../cluster/record/knownUsers';
 import { getOrAdd } from '../../log/collections/maps';
 import { OutcomeCode } from '../../log/event/outcome';
 import { RowKind } from '../../log/table/eventTable';
@@ -13,7 +14,6 @@ import type { InputNotes } from '../input/inputNotes';
 import { DistinctEvents, rowsWithout, logIdentityOf } from '../../log/ordering/distinctEvents';
 import type { LogFile } from '../input/logFile';
 import { HiddenNames } from '../../log/table/hiddenNames';
-import { userKey } from '../../log/table/sender';
 
 export interface FileSummary {
   readonly read: FileResult;
@@ -60,18 +60,17 @@ export class LogSummary {
   readonly responses = new Map<string, EventCounter>();
   /** By the name as it is printed. */
   private readonly printedUsers = new Map<string, EventCounter>();
-  /** The `userKey` of each name that has a command that did not fail. */
-  private readonly accepted = new Set<string>();
+  private readonly knownUsers = new KnownUsers();
   private readonly distinct = new DistinctEvents({ leavesUnnumbered: true });
   private readonly kinds = new WeakMap<Shape, CountedKind>();
   private readonly responseTexts = new Map<number, string>();
 
   /** By the name as it is shown. See `HiddenNames`. */
   get users(): ReadonlyMap<string, EventCounter> {
-    const { printedUsers, accepted } = this;
+    const { printedUsers, knownUsers } = this;
     const hidden = new HiddenNames(
       () => printedUsers.keys(),
-      (name) => accepted.has(userKey(name)),
+      (name) => knownUsers.has(name),
     );
     const users = new Map<string, EventCounter>();
     for (const [name, { events, failures }] of printedUsers)
@@ -111,9 +110,7 @@ export class LogSummary {
 
   /** Learns which users are real from events that need not be counted. */
   learnUsers({ table }: EventBatch): void {
-    for (const { piece, rows } of table.parts())
-      for (const { number, events, failures } of tallyOf(piece, rows).names)
-        if (failures < events) this.accepted.add(userKey(piece.vocabulary.name(number) ?? ''));
+    this.knownUsers.learn(table);
   }
 
   begin(read: FileResult): FileSummary {
@@ -183,11 +180,13 @@ export class LogSummary {
       hasCertificates ||= kind.isCertificate;
     }
     if (hasCertificates) this.addCertificates(batch, firstRow, firstRow + rows);
+    let hasUnknownName = false;
     for (const { number, events, failures } of names) {
       const name = piece.vocabulary.name(number) ?? '';
       increase(counterFor(this.printedUsers, name), events, failures);
-      if (failures < events) this.accepted.add(userKey(name));
+      hasUnknownName ||= !this.knownUsers.has(name);
     }
+    if (hasUnknownName) this.knownUsers.learnPiece(piece, rows);
   }
 
   /** @param row an event of that shape */

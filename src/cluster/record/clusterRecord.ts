@@ -43,7 +43,8 @@ import type { ExactNumber } from '../../log/text/exactNumber';
 import type { EventTable } from '../../log/table/eventTable';
 import { tallyOf } from '../../log/table/pieceTally';
 import { hsmOfRow } from './replay/bootEvents';
-import { userKey } from '../../log/table/sender';
+import { once } from '../series';
+import { KnownUsers } from './knownUsers';
 import { HiddenNames } from '../../log/table/hiddenNames';
 
 /** The boot is undefined if the log mixes several HSMs. */
@@ -237,21 +238,15 @@ export class ClusterRecord {
     return (this.cachedHiddenNames ??= ClusterRecord.hideNames([this], this.names));
   }
 
-  /**
-   * Hides names in several clusters. A user is real if a command with its name has succeeded, or if a listing has it. A wrong
-   * password shows it too, but only for a name that an account can have.
-   */
+  /** Hides names in several clusters. A user is real if the events show that, or if a listing has it. */
   static hideNames(records: readonly ClusterRecord[], listed?: ClusterNames): HiddenNames {
     const all = records.map(({ tables }) => tables.names);
-    const accounts = new Set(
-      records.flatMap(({ users }) => users.map(({ name }) => userKey(name))),
-    );
+    const tables = records.flatMap(({ logs }) => logs.map(({ table }) => table));
+    // Most logs have no name that looks like a password, and are not read again.
+    const findKnownUsers = once(() => new KnownUsers(tables));
     return new HiddenNames(
       () => all.flatMap((names) => names.list()),
-      (name) =>
-        all.some((names) => names.isAccepted(name)) ||
-        listed?.isListedUser(name) === true ||
-        (/^\w+$/.test(name) && accounts.has(userKey(name))),
+      (name) => listed?.isListedUser(name) === true || findKnownUsers().has(name),
     );
   }
 

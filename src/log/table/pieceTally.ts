@@ -1,5 +1,5 @@
 import { OutcomeCode } from '../event/outcome';
-import type { Shape } from '../scan/shape';
+import type { Shape, ShapeFacts } from '../scan/shape';
 import type { TablePiece } from '../scan/tablePiece';
 import { compileWasm, instantiateWasm } from '../wasm';
 import { tallyModule } from './tallyModule';
@@ -94,11 +94,23 @@ class PieceTally {
 
   /** Counts by `Vocabulary.name` number, for users and target users. */
   get names(): readonly Tally[] {
+    return this.countNames(({ ended }) => ended === OutcomeCode.failure);
+  }
+
+  /** The users and target users of the events that pass a test. */
+  listNames(test: (facts: ShapeFacts) => boolean): readonly string[] {
+    if (!this.kinds.some(({ shape }) => test(shape.facts))) return [];
+    const found = this.countNames(test).filter(({ failures }) => failures > 0);
+    return found.flatMap(({ number }) => this.piece.vocabulary.name(number) ?? []);
+  }
+
+  /** @param countsAsFailure selects the events that `Tally.failures` counts */
+  private countNames(countsAsFailure: (facts: ShapeFacts) => boolean): readonly Tally[] {
     const { piece, memory } = this;
     this.kinds.forEach(({ shape }, index) => {
       memory.kinds[4 * index] = shape.user;
       memory.kinds[4 * index + 1] = shape.target;
-      memory.kinds[4 * index + 2] = shape.facts.ended === OutcomeCode.failure ? 1 : 0;
+      memory.kinds[4 * index + 2] = countsAsFailure(shape.facts) ? 1 : 0;
     });
     memory.numbers.set(piece.shapes);
     memory.extrasAt.set(piece.extrasAt);

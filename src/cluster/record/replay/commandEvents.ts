@@ -2,7 +2,7 @@ import { OutcomeCode } from '../../../log/event/outcome';
 import { knownResponse } from '../../../log/search/searchableTexts';
 import type { ExactNumber } from '../../../log/text/exactNumber';
 import { findHsmLogin, printedUserId } from '../senders';
-import { wrongPasswordCode } from '../lockouts';
+import { isRefusalOfUser, looksUpUser } from '../knownUsers';
 import { documentedName, opcodesWithVerbs } from '../commands';
 import type { EventRef } from '../recordLog';
 import type { TokenHolder } from '../tables/approvals';
@@ -18,9 +18,6 @@ const creations: ReadonlySet<string | undefined> = new Set([
   'derive-key',
   'insert-key',
 ]);
-
-/** Only the text of this response is public, not its number. */
-const userExists = /already (?:created|exists)/i;
 
 /** The key commands that can require a quorum of crypto users. Signing can too, but is not logged. */
 const keyQuorumOpcodes: ReadonlySet<string> = new Set([
@@ -38,8 +35,7 @@ export class CommandEvents {
     const { command, ended, opcode } = facts;
     if (!Number.isNaN(timeUsecs)) this.tables.events.add(event.ref, facts);
     if (ended !== OutcomeCode.success) {
-      if (command === 'login' || command === 'create-user' || command === 'delete-user')
-        this.onRefusal(event);
+      if (looksUpUser(command)) this.onRefusal(event);
       return;
     }
     switch (command) {
@@ -90,9 +86,8 @@ export class CommandEvents {
   private onRefusal({ fields, boot, timeUsecs, ref }: ReplayEvent): void {
     const user = fields.targetUser ?? fields.user;
     if (user === undefined) return;
-    const code = fields.facts.responseCode;
     const type = fields.targetType;
-    if (code === wrongPasswordCode || userExists.test(fields.facts.shape.facts.responseText ?? ''))
+    if (isRefusalOfUser(fields.facts.shape.facts))
       this.tables.users.markSeen(user, type, boot.hsmEntry, { timeUsecs, event: ref });
     else if (knownResponse(fields.facts.shape.facts)?.login === 'no such user')
       this.tables.users.markMissing(user, type, boot.hsmEntry, { timeUsecs, event: ref });

@@ -49,10 +49,6 @@ export class UserNames {
     return Array.from(this.spellings.values(), ({ name }) => name);
   }
 
-  isAccepted(name: string): boolean {
-    return this.spellings.get(userKey(name))?.isAccepted === true;
-  }
-
   /** The spelling of a name in any case. An unknown name is returned as it is. */
   canonical(name: string): string {
     return this.spellings.get(userKey(name))?.name ?? name;

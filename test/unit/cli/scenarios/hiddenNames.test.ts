@@ -82,6 +82,8 @@ describe('a password that was typed as a user name', () => {
         const { stdout } = await run(['audit', '--format', format], { [file]: log });
         assert.doesNotMatch(stdout, passwordParts);
       }
+      for (const command of ['summary', 'count --by user'])
+        assert.doesNotMatch((await run(command.split(' '), { [file]: log })).stdout, passwordParts);
       const spray = logOf(
         ['Hunt3r!Zx88', 'root', 'guest'].map((name, at) => `${at} a 1.1 LOGIN ${name} !${code}`),
       );
@@ -93,7 +95,11 @@ describe('a password that was typed as a user name', () => {
     const log = logOf(
       Array.from({ length: 6 }, (_, at) => `${at} a 1.1 LOGIN ${generatedUser} !163`),
     );
-    assert.doesNotMatch((await run(['audit'], { [file]: log })).stdout, /hidden/);
+    for (const command of ['audit', 'summary', 'summary --where failed', 'count --by user']) {
+      const { stdout, stderr } = await run(command.split(' '), { [file]: log });
+      assert.ok(stdout.includes(generatedUser), command);
+      assert.doesNotMatch(stdout + stderr, /hidden/, command);
+    }
   });
 
   it('is explained in JSON and CSV, even if no finding has it', async () => {
