@@ -1,4 +1,4 @@
-/** A job that works all the time reopens every review until it is routine, so its incident names an exception. */
+/** A new job reopens every review until it is routine, so its incident names an exception. */
 import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
 import { indentedJson } from '../../../log/export/jsonText';
@@ -7,10 +7,12 @@ import { dayUsecs, hourUsecs } from '../../../log/time/units';
 import { formatLength, joinSentences } from '../../phrases';
 import {
   byTime,
+  countDays,
   endUsecsOf,
   firstOfEach,
   itemTimesUsecs,
   lengthOf,
+  longestPause,
   startUsecsOf,
 } from '../../series';
 import type { AuditContext } from '../activity/auditContext';
@@ -20,8 +22,10 @@ import { isSerious } from '../rules/rule';
 import type { Where } from '../rules/values';
 import { buildWhere, type DescribedFinding } from './describedFinding';
 
-/** Fewer commands are no job. */
+/** A job that works all the time has sent at least this many commands. */
 const minCommands = 10;
+/** A job that rests between its runs has run on this many days, and for this long. Anything less may be a theft in instalments. */
+const minRecurrence = { days: 3, lengthUsecs: 48 * hourUsecs };
 /** An exception for a job with more keys or users than this does not name them. */
 const maxValues = 100;
 const exceptionDays = 90;
@@ -45,9 +49,9 @@ export function describeJobExceptions(
       job.map(({ row }) => row),
       ({ event }) => event,
     ).toSorted(byTime);
-    const where = isNewJob(rows, context) ? buildJobWhere(rows) : {};
-    // Without either, it would excuse everyone's work on every key.
-    if (!('by' in where || 'key' in where)) return [];
+    if (context.isRegular(itemTimesUsecs(rows))) return [];
+    const where = matchConstantJob(rows, context) ?? matchRecurringJob(rows, context);
+    if (where === undefined) return [];
     const since = formatUtcDay(startUsecsOf(rows));
     const until = formatUtcDay(endUsecsOf(rows) + exceptionDays * dayUsecs);
     return { rule: job[0].rule, where, reason: l10n.t('Planned'), since, until };
@@ -74,20 +78,46 @@ export function describeJobExceptions(
   );
 }
 
-/** Whether commands have gone on for a while, have not stopped, and are not yet routine. */
-function isNewJob(rows: readonly ActionRow[], context: AuditContext): boolean {
+/** The conditions that accept a job which works all the time; undefined unless the commands look like one that is still running. */
+function matchConstantJob(rows: readonly ActionRow[], context: AuditContext): Where | undefined {
   const { occasionPause } = context.thresholds;
-  if (rows.length < minCommands || lengthOf(rows) < occasionPause / 2) return false;
-  const longestPause = Math.max(occasionPause, (2 * lengthOf(rows)) / rows.length);
-  const isGoingOn = context.facts.endUsecs - endUsecsOf(rows) <= longestPause;
-  return isGoingOn && !context.isRegular(itemTimesUsecs(rows));
+  const length = lengthOf(rows);
+  if (rows.length < minCommands || length < occasionPause / 2) return undefined;
+  const isEven = 4 * longestPause(itemTimesUsecs(rows)) <= length;
+  const usualPause = Math.max(occasionPause, (2 * length) / rows.length);
+  if (!isEven || context.facts.endUsecs - endUsecsOf(rows) > usualPause) return undefined;
+  const where = buildJobWhere(rows, (uses) => 4 * lengthOf(uses) > length);
+  // Without either, it would excuse everyone's work on every key.
+  return 'by' in where || 'key' in where ? where : undefined;
 }
 
-/** Names what a job uses again and again. A key that was used only briefly may be a theft among its work, and stays open. */
-function buildJobWhere(rows: readonly ActionRow[]): Where {
+/** The same for a job that rests between its runs, as a nightly one does. They must name its sender and its targets. */
+function matchRecurringJob(rows: readonly ActionRow[], context: AuditContext): Where | undefined {
+  const usualPause = Math.max(dayUsecs, longestPause(itemTimesUsecs(rows)));
+  const nextRunUsecs = endUsecsOf(rows) + usualPause + context.thresholds.occasionPause;
+  if (!recurs(rows) || nextRunUsecs < context.facts.endUsecs) return undefined;
+  const where = buildJobWhere(rows, recurs);
+  const isOnKeys = rows.some((row) => row.value('key') !== undefined);
+  const namesTargets = isOnKeys ? 'key' in where || 'keyAge' in where : 'user' in where;
+  return 'by' in where && namesTargets ? where : undefined;
+}
+
+function recurs(rows: readonly ActionRow[]): boolean {
+  const { days, lengthUsecs } = minRecurrence;
+  return lengthOf(rows) >= lengthUsecs && countDays(itemTimesUsecs(rows), days) >= days;
+}
+
+/**
+ * Names what a job uses again and again. A key that was used only briefly may be a theft among its work, and stays open.
+ * @param isRepeated tests the commands that use one key or user
+ */
+function buildJobWhere(
+  rows: readonly ActionRow[],
+  isRepeated: (uses: readonly ActionRow[]) => boolean,
+): Where {
   const steady = (['key', 'wrappingKey', 'user'] as const).flatMap((column) => {
     const uses = [...groupBy(rows, (row) => row.value(column)).values()];
-    const repeated = uses.filter((own) => 4 * lengthOf(own) > lengthOf(rows)).flat();
+    const repeated = uses.filter(isRepeated).flat();
     const isSteady = 2 * repeated.length >= rows.length;
     return isSteady ? Object.entries(buildWhere(repeated, [column], maxValues)) : [];
   });

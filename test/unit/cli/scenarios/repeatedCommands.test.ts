@@ -206,6 +206,36 @@ describe('the incident of a new job', () => {
     assert.equal(await exitCodeWith(exception, exportsEvery(20 * minute, 60, keys)), 0);
   });
 
+  /** A burst of exports at each of these hours after the first. */
+  const runsAt = (hours: readonly number[], keys = jobKeys) =>
+    hours.flatMap((at) => exportsEvery(1, 12, keys, startSecond + at * hour));
+  const nightly = runsAt([0, 24, 48]);
+
+  it('names one for a nightly job from its third night on, until it misses a night', async () => {
+    const exceptionAt = (hours: number) =>
+      exceptionIn([...nightly, ...laterLogin(startSecond + hours * hour)]);
+    assert.equal(await exitCodeWith(await exceptionAt(60), runsAt([0, 24, 48, 72, 96])), 0);
+    assert.equal(await exceptionAt(74), undefined);
+  });
+
+  it('leaves out a key that was exported on only two nights beside a nightly job', async () => {
+    const theft = [3, 27].flatMap((at) => exportsEvery(0, 1, [262999], startSecond + at * hour));
+    const exception = await exceptionIn([...nightly, ...theft]);
+    assert.equal(await exitCodeWith(exception, nightly), 0);
+    assert.equal(await exitCodeWith(exception, [...nightly, ...theft]), 1);
+  });
+
+  for (const [what, commands] of Object.entries({
+    'three bursts within 48 hours': runsAt([13, 25, 39]),
+    'two bursts': runsAt([0, 50]),
+    'nightly bursts on ever other keys': [0, 24, 48].flatMap((at) => runsAt([at], [300_000 + at])),
+    'nightly bursts of an unknown sender': nightly.map((line) => line.replace('900.1', '950.1')),
+  }))
+    it(`names none for ${what}`, async () => {
+      assert.equal((await audit(logsWith(commands))).code, 1);
+      assert.equal(await exceptionIn(commands), undefined);
+    });
+
   it('names none for a few exports, a short burst, or exports that have stopped', async () => {
     const stopped = [...job(1), ...laterLogin(startSecond + day + 3 * hour)];
     for (const commands of [exportsEvery(20 * minute, 5), exportsEvery(2, 100), stopped])
