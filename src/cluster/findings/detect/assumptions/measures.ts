@@ -13,6 +13,7 @@ import type { AuditContext } from '../../activity/auditContext';
 import type { RecordFacts } from '../../activity/recordFacts';
 import { ActionRow } from '../../activity/tables/actionTable';
 import { dayOf, eachInSteps, startUsecsOf, visitInSteps } from '../../../series';
+import { findLapsedGaps } from '../events/lapsedGaps';
 import { findHsmSilences } from '../events/silentHsms';
 
 /** Of each opcode, at most this many events are counted, evenly spread. */
@@ -161,12 +162,14 @@ export function* countEndMarkers(context: AuditContext): Steps<AssumptionTally> 
   return occasions;
 }
 
-/** Counts each HSM's days without a small gap. The assumption fails only if such gaps are frequent. */
-export function* countGaplessDays({ facts, thresholds }: AuditContext): Steps<AssumptionTally> {
+/** Counts each HSM's days without a small gap that no lapse explains. The assumption fails only if such gaps are frequent. */
+export function* countGaplessDays(context: AuditContext): Steps<AssumptionTally> {
+  const { facts, thresholds } = context;
   const { record, toUsecs, isPart, endUsecs } = facts;
-  const gaps = record.gaps.filter(
-    (gap) => !gap.isBeginning && gap.to < toUsecs && gap.last - gap.first < thresholds.smallGap,
-  );
+  const lapsed = yield* context.shared(findLapsedGaps);
+  const gaps = record.gaps
+    .filter((gap) => !gap.isBeginning && !lapsed.has(gap))
+    .filter((gap) => gap.to < toUsecs && gap.last - gap.first < thresholds.smallGap);
   const occasions = new AssumptionTally(gaps.length < thresholds.frequentGaps ? 0 : 1);
   if (isPart || !facts.canCompareHsms || facts.provenSinceUsecs() > endUsecs) return occasions;
   const byHsm = groupBy(gaps, ({ hsm }) => hsm);

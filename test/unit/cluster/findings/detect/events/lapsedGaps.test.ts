@@ -1,60 +1,14 @@
 import assert from 'node:assert/strict';
-import { buildVerdict } from '../../../../../../src/cluster/findings/findings';
-import { readRules } from '../../../../../../src/cluster/findings/rules/readRules';
 import { decideGate, type Verdict } from '../../../../../../src/cluster/findings/verdict';
-import { ClusterRecord } from '../../../../../../src/cluster/record/clusterRecord';
-import { atOnce } from '../../../../../../src/log/collections/slices';
 import { daySeconds } from '../../../../../../src/log/time/units';
-import { atSecond, type Scope } from '../contexts';
-import { findingsOf, hsmIdOf, logsOf, type Script, untestedReason } from '../scripts';
-
-type Days = readonly [from: number, to: number];
-
-const atDay = (day: number): number => atSecond(day * daySeconds);
-
-/** A login every two hours, the first after one hour. */
-function logins(hsm: string, [from, to]: Days, user = 'signer'): string[] {
-  return Array.from({ length: (to - from) * 12 }, (_, at) => {
-    const hour = from * 24 + 2 * at + 1;
-    return `${hour * 3600} ${hsm} ${2 * hour + user.length}.1 LOGIN ${user}`;
-  });
-}
-
-/** Logins that use up their sequence numbers, but are not in the log. */
-function lost(hsm: string, days: Days): string[] {
-  return logins(hsm, days).map((line) => line.replace(/LOGIN.*/, '-'));
-}
-
-/** Thirty days of an HSM's logins, without those of some days. */
-function withGap(hsm: string, [from, to]: Days): Script {
-  return [logins(hsm, [0, from]), lost(hsm, [from, to]), logins(hsm, [to, 30])];
-}
-
-/** The same, but it restarts as those days end, which leaves no gap. */
-function withRestart(hsm: string, [from, to]: Days): Script {
-  return [logins(hsm, [0, from]), `${to * daySeconds} ${hsm} RESTART`, logins(hsm, [to, 30])];
-}
+import { atDay, audit, type Days, logins, lost, withGap, withRestart } from '../lapsedLogs';
+import { findingsOf, type Script, untestedReason } from '../scripts';
 
 function exportOn(day: number, wrappingKey: number): string[] {
   return ['LOGIN batch', 'WRAP_KEY 262100', `NIST_AES_WRAP ${wrappingKey}`].map(
     (event, at) =>
       `${day * daySeconds + wrappingKey + at / 10} a ${day * 10 + wrappingKey}.1 ${event}`,
   );
-}
-
-/** @param hsms those whose events of these days have expired unseen */
-function audit(script: Script, hsms: string, lapses: readonly Days[], scope: Scope = {}): Verdict {
-  const logs = logsOf(script);
-  const { gaps } = new ClusterRecord(logs);
-  const expired = Array.from(hsms, hsmIdOf).flatMap((hsm) =>
-    lapses.map(([first, last]) => {
-      const [from, to] = [atDay(first), atDay(last)];
-      const gap = gaps.find((one) => one.hsm === hsm && one.from <= from && one.to >= to);
-      return { cause: 'lapse', hsm, from, to, inGapUsecs: gap && (gap.from + gap.to) / 2 } as const;
-    }),
-  );
-  const record = new ClusterRecord(logs.map((log) => ({ ...log, leftOut: expired })));
-  return atOnce(buildVerdict(record, readRules(JSON.stringify(scope.rules ?? {})), scope));
 }
 
 function sentences(rule: string, verdict: Verdict): readonly string[] {
@@ -101,6 +55,15 @@ describe('events that expired before they were cached', () => {
       sentences('not-audited', audit([...script, logins('a', [30, 31])], 'a', lapses)).join(),
       /cached\. That happened 15 times, most recently from \S+ \S+ to \S+ \S+ UTC\. It lacks 180 events in all\.$/,
     );
+  });
+
+  it('do not count among the small gaps that someone may keep making', () => {
+    const gaps = Array.from({ length: 12 }, (_, at): Days => [2 * at + 1.75, 2 * at + 2]);
+    const script = gaps.flatMap((gap) => [logins('a', [gap[1] - 2, gap[0]]), lost('a', gap)]);
+    const failures = (lapses: readonly Days[]): string =>
+      sentences('assumption-fails', audit([...script, logins('a', [24, 25])], 'a', lapses)).join();
+    assert.equal(failures(gaps), '');
+    assert.match(failures(gaps.slice(0, 1)), /Gaps: 11\./);
   });
 
   it('are reported in a period that begins among them, and not in a later one', () => {
