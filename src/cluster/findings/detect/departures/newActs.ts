@@ -93,8 +93,11 @@ function reportRoutineStart(found: NewAct, activity: Activity, context: AuditCon
       const since = occasions() - 1;
       if (since < 1 || startUsecsOf(rows) > end) return wording;
       const commands = activity.countBetween(end + 1, Infinity);
+      // Exports can stay an incident however regular they are, so their sentence must not sound like an all-clear.
       const routine = l10n.t(
-        'Such work is routine: {0} followed, on {1}.',
+        found.rule === 'key-exported'
+          ? 'The exports went on: {0} followed, on {1}.'
+          : 'Such work is routine: {0} followed, on {1}.',
         pluralise(commands, '1 more command', '{0} more commands'),
         pluralise(since, '1 occasion', '{0} occasions'),
       );

@@ -136,7 +136,7 @@ describe('the description of a routine that begins', () => {
     const { sentence, why } = firstExport(routine);
     assert.match(
       sentence,
-      /^payments_app exported .*\. Such work is routine: 2 more commands followed, on 2 occasions\.$/,
+      /^payments_app exported .*\. The exports went on: 2 more commands followed, on 2 occasions\.$/,
     );
     assert.equal(
       why,
