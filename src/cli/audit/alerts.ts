@@ -6,9 +6,16 @@ import {
   type Novelty,
   type BaselineEntry,
 } from '../../cluster/findings/incidents/baselineEntries';
+import {
+  comparesHsms,
+  findUndecidedUsers,
+  hasHoleSince,
+  mayHideCopies,
+} from '../../cluster/findings/detect/hiddenDifferences';
 import { formatNames } from '../../cluster/phrases';
 import { distinct } from '../../cluster/series';
 import { withoutReported, type Verdict } from '../../cluster/findings/verdict';
+import { identityOfUser } from '../../cluster/findings/wording/describedFinding';
 import { noteFormerIncidents } from '../../cluster/findings/wording/formerIncidents';
 import { formatNews } from '../../cluster/findings/wording/incidentFooter';
 import { fingerprinter } from '../sarif/sarifLog';
@@ -87,7 +94,7 @@ function compareWithEntry(
   return { ...report, reported: { ...reported, covers }, novelty, news };
 }
 
-/** The results of a baseline that were not found again, but whose rules were not tested either. */
+/** The results of a baseline that were not found again, because their rules were not tested or a hole in the log hides them. */
 export function untestedResults(
   verdict: Verdict,
   baseline: Baseline | undefined,
@@ -95,9 +102,9 @@ export function untestedResults(
 ): readonly WrittenResult[] {
   if (baseline?.written === undefined || !isSameCluster(baseline, verdict, clusters)) return [];
   const { findings, notTested, rulesWithoutInput, rules } = verdict;
-  const untested = new Set(
-    [...notTested.map(({ rule }) => rule), ...rulesWithoutInput].map(({ id }) => id),
-  );
+  const undecided = notTested.flatMap(({ rule, isPartial }) => (isPartial ? [] : rule));
+  const untested = new Set([...undecided, ...rulesWithoutInput].map(({ id }) => id));
+  const hidden = new Set(findHiddenResults(verdict, baseline.written));
   const fingerprintOf = fingerprinter();
   const found = new Set(
     findings.flatMap(({ identity, rule, incident }) => [
@@ -106,14 +113,39 @@ export function untestedResults(
     ]),
   );
   const reviewed = new Set<unknown>(rules.reviews?.map(({ incident }) => incident));
-  return baseline.written.filter(
-    ({ ruleId, partialFingerprints, properties: { incident, fault } }) =>
-      // Only an answer from CloudTrail shows whether a log group may be a copy.
-      untested.has(fault === 'copied-group' ? 'log-deleted' : ruleId) &&
-      !found.has(partialFingerprints?.primaryLocationLineHash ?? '') &&
-      !found.has(`${ruleId} ${String(incident)}`) &&
-      !reviewed.has(incident),
-  );
+  return baseline.written.filter((result) => {
+    const { ruleId, properties } = result;
+    const { incident, fault } = properties;
+    // Only an answer from CloudTrail shows whether a log group may be a copy.
+    const isUntested = untested.has(fault === 'copied-group' ? 'log-deleted' : ruleId);
+    const isKept = isUntested ? !found.has(`${ruleId} ${String(incident)}`) : hidden.has(result);
+    return isKept && !found.has(storedFingerprintOf(result)) && !reviewed.has(incident);
+  });
+}
+
+/** The results about a difference between HSMs that a hole in the log could hide. */
+function findHiddenResults(
+  { facts, rules }: Verdict,
+  results: readonly WrittenResult[],
+): readonly WrittenResult[] {
+  if (!hasHoleSince(facts, -Infinity)) return [];
+  const undecided = new Set(findUndecidedUsers(facts).map(({ name }) => name));
+  const decided = facts.record.users.filter(({ name }) => !undecided.has(name));
+  return rules.rules.filter(comparesHsms).flatMap(({ id, table }) => {
+    const own = results.filter(({ ruleId }) => ruleId === id);
+    if (table !== 'users')
+      return own.filter(({ properties }) => {
+        const time = Number(properties.lastUsecs);
+        return facts.isInPeriod(time) && mayHideCopies(facts, time);
+      });
+    // A user whom the log does not show at all may have been created in the hole.
+    const settled = new Set(decided.map(({ name }) => fingerprinter()(identityOfUser(id, name))));
+    return own.filter((result) => !settled.has(storedFingerprintOf(result)));
+  });
+}
+
+function storedFingerprintOf({ partialFingerprints }: WrittenResult): string {
+  return partialFingerprints?.primaryLocationLineHash ?? '';
 }
 
 /** The most findings whose growth is described in a note. */

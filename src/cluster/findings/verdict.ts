@@ -217,9 +217,9 @@ export function summariseChanges(
   }));
 }
 
-/** Whether a rule of `notTested` has findings all the same, so that it is shown as tested in part. */
-export function isPartlyTested({ findings }: Verdict, { rule }: NotTested): boolean {
-  return findings.some((finding) => finding.rule.id === rule.id);
+/** Whether a rule of `notTested` is shown as tested in part, as any is that has findings all the same. */
+export function isPartlyTested({ findings }: Verdict, { rule, isPartial }: NotTested): boolean {
+  return isPartial ?? findings.some((finding) => finding.rule.id === rule.id);
 }
 
 /** For one list of all these rules: the reason of each says if it was tested in part. */

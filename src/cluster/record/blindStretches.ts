@@ -93,9 +93,18 @@ export class BlindStretches {
     );
   }
 
-  /** Why the log cannot prove that something did not happen in a time; undefined if only a gap could hide it. */
-  whyUnproven(from = -Infinity, to = Infinity, whose: Whose = 'every HSM'): BlindCause | undefined {
-    return this.stretches.find((one) => this.blinds(one, from, to, whose))?.cause;
+  /**
+   * Why the log cannot prove that something did not happen in a time; undefined if only a gap could hide it.
+   * @param except a cause that the caller deals with itself
+   */
+  whyUnproven(
+    from = -Infinity,
+    to = Infinity,
+    whose: Whose = 'every HSM',
+    except?: BlindCause,
+  ): BlindCause | undefined {
+    return this.stretches.find((one) => one.cause !== except && this.blinds(one, from, to, whose))
+      ?.cause;
   }
 
   /** Like `whyUnproven`, for a count of missing events. A stretch does not hinder that if its gap has counted them. */

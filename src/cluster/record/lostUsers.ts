@@ -46,7 +46,7 @@ export function findUserLoss(
 }
 
 /** Whether an HSM's log would show the user if the HSM had it. */
-function wouldShow(hsm: Hsm, { marks, created }: UserEntry, time: number): boolean {
+export function wouldShow(hsm: Hsm, { marks, created }: UserEntry, time: number): boolean {
   if (hsm.isMixed) return false;
   if (lastMark(marks, hsm, time) !== undefined) return true;
   return (

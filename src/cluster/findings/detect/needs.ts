@@ -13,7 +13,11 @@ const needChecks = {
     hsms.some(({ numbers }) => numbers === 'none') &&
     hsms.every(({ numbers }) => numbers !== 'some') &&
     l10n.t('The events have no sequence numbers.'),
-  'no blind time': (facts) => explainBlindTime(facts, facts.fromUsecs, facts.endUsecs) ?? false,
+  // A lapse stays for ever, and is a finding of its own. See `hiddenDifferences.ts` for what it leaves undecided.
+  'no blind time': ({ blind, record, fromUsecs, endUsecs }) => {
+    const cause = blind.whyUnproven(fromUsecs, endUsecs, record.hsms, 'lapse');
+    return cause !== undefined && formatBlindCause(cause);
+  },
   'named HSMs': ({ canCompareHsms }) => !canCompareHsms && mixedReason(),
   'two HSMs': ({ record }) =>
     record.hsms.length < 2 && l10n.t('It needs the logs of at least two HSMs.'),
@@ -34,6 +38,8 @@ export interface NotTested {
   readonly cause: 'rule' | 'input' | 'log';
   /** Whole sentences, made printable. */
   readonly reason: string;
+  /** Whether the rule was tested for all but what the reason names. */
+  readonly isPartial?: true;
 }
 
 /** The reason for the first of these needs that the logs do not meet; undefined if they meet all. */

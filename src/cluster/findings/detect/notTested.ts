@@ -13,6 +13,7 @@ import { warnOfUnseenHsms } from '../activity/unseenHsms';
 import { formatLength, formatHsmNames, formatShortLength, formatUnnumbered } from '../../phrases';
 import { bundledThresholds, usesCondition, type Rule, type Thresholds } from '../rules/rule';
 import { parseAmount, isList } from '../rules/values';
+import { explainUndecidedUsers } from './hiddenDifferences';
 import {
   explainBlindTime,
   explainLack,
@@ -28,10 +29,11 @@ import { explainUndecidedKeys } from './undecidedKeys';
 export function* explainUndecided(
   rule: Rule,
   context: AuditContext,
-): Steps<Pick<NotTested, 'cause' | 'reason'> | undefined> {
+): Steps<Omit<NotTested, 'rule'> | undefined> {
   if (rule.table === 'currentKeys') return yield* explainUndecidedKeys(rule, context.facts);
   const reason = yield* explainLogLimit(rule, context);
-  return reason === undefined ? undefined : { cause: 'log', reason };
+  if (reason !== undefined) return { cause: 'log', reason };
+  return explainUndecidedUsers(rule, context.facts);
 }
 
 function* explainLogLimit(rule: Rule, context: AuditContext): Steps<string | undefined> {

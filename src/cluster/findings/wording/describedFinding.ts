@@ -213,6 +213,11 @@ export function identityOfAlias({ rule, timeUsecs }: FindingAlias): string {
   return JSON.stringify([rule, timeUsecs, undefined]);
 }
 
+/** The identity of a finding about the state of a user. */
+export function identityOfUser(rule: string, name: string): string {
+  return JSON.stringify([rule, undefined, { user: escapeWildcards(name) }]);
+}
+
 export function buildSubjectWhere({ joins, rule, rows }: Finding, most = maxSubjects): Where {
   const columns = joins === 'hsm' ? ['hsm'] : (tableSchemas[rule.table]?.subject ?? []);
   return buildWhere(rows, columns, most);

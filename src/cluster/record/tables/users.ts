@@ -15,6 +15,8 @@ export interface UserEntry extends Lifetime {
   readonly passwords: readonly Change[];
   /** When an HSM that was thought to have the user answered that it does not exist. */
   readonly denials: readonly Change[];
+  /** The HSMs that are only assumed to have created or deleted it, because their logs have a gap at that time. */
+  readonly assumedOn: ReadonlySet<Hsm>;
 }
 
 class User implements UserEntry {
@@ -25,6 +27,7 @@ class User implements UserEntry {
   ended: Change | undefined;
   readonly marks: PresenceMark[] = [];
   readonly keptOn: Hsm[] = [];
+  readonly assumedOn = new Set<Hsm>();
   readonly isBackedUp = true;
   private cached:
     | { readonly factCount: number; readonly inBackups: Map<Backup, boolean> }
@@ -47,10 +50,12 @@ class User implements UserEntry {
   }
 
   markPresent(hsm: HsmEntry, timeUsecs: number): void {
+    this.assumedOn.delete(hsm);
     if (!isOnHsm(this, hsm, timeUsecs)) this.marks.push({ hsm, timeUsecs, isThere: true });
   }
 
   markAbsent(hsm: HsmEntry, timeUsecs: number): void {
+    this.assumedOn.delete(hsm);
     const last = lastMark(this.marks, hsm, Infinity);
     const restoredAt = hsm.restores.at(-1)?.atUsecs ?? -Infinity;
     if (last?.isThere === false && last.timeUsecs >= restoredAt) return;
@@ -127,6 +132,7 @@ export class UserTracker {
       known !== undefined &&
       known.ended === undefined &&
       (!isOnHsm(known, hsm, timeUsecs) ||
+        known.assumedOn.has(hsm) ||
         hsm.gapEndUsecs <= (known.created?.timeUsecs ?? hsm.firstUsecs));
     if (known !== undefined && (isCopy || isSame)) {
       known.markPresent(hsm, timeUsecs);
@@ -234,12 +240,15 @@ export class UserTracker {
       const { user, isDeletion } = command;
       if (command.hsm === hsm || !(hsm.firstUsecs <= sent)) continue;
       const hasGap = hsm.gapEndUsecs >= sent;
+      const wasLogged =
+        (lastMark(user.marks, hsm, Infinity)?.timeUsecs ?? -Infinity) >= sent - copyDelayUsecs;
       if (!isDeletion) {
-        if (hasGap && user.ended === undefined) user.markPresent(hsm, command.timeUsecs);
-      } else if (!hasGap && isOnHsm(user, hsm, command.timeUsecs - 1)) {
-        const wasDeleted =
-          (lastMark(user.marks, hsm, Infinity)?.timeUsecs ?? -Infinity) >= sent - copyDelayUsecs;
-        if (!wasDeleted) user.keptOn.push(hsm);
+        if (!hasGap || user.ended !== undefined) continue;
+        user.markPresent(hsm, command.timeUsecs);
+        if (!wasLogged) user.assumedOn.add(hsm);
+      } else if (!wasLogged && isOnHsm(user, hsm, command.timeUsecs - 1)) {
+        if (hasGap) user.assumedOn.add(hsm);
+        else user.keptOn.push(hsm);
       }
     }
   }

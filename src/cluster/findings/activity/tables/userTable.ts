@@ -45,6 +45,12 @@ export function* readUserRows(facts: RecordFacts, where: Where = {}): TableRows 
   }
 }
 
+/** Whether some HSM certainly lacks a user at a time. */
+export function isUserMissing(facts: RecordFacts, user: UserEntry, timeUsecs: number): boolean {
+  const row = new UserRow(facts, user, timeUsecs);
+  return row.on.length > 0 && row.missingOn.length > 0;
+}
+
 export function lossGuidance(): Guidance {
   const advice = l10n.t(
     'Check CloudTrail for replaced HSMs, and keep a backup from when the user was last seen. If it was legitimate and is still needed, create it again and check its keys.',
