@@ -23,6 +23,7 @@ export type FileRole = 'audit-log' | 'client-log' | 'listing' | 'unknown' | 'oth
 
 /** How `audit` begins its reports, which quote events, and its SARIF. */
 const reportStarts = [
+  /^From \d{4}-\d\d-\d\d [\d:]{8} to \d{4}-\d\d-\d\d [\d:]{8} UTC(?: · cluster-\w+)*\r?\n/,
   /^<!doctype html>[^]{0,600}<meta name="generator" content="cloudhsm-logs">/,
   /^# .*\s+- Report: AWS CloudHSM audit/,
   /^<!doctype html>\s*<html[^]{0,600}<title>[^<]*(?:audit report[^<]*CloudHSM|CloudHSM[^<]*audit report)/i,

@@ -380,6 +380,16 @@ describe('--output', () => {
     assert.doesNotMatch(read('logs/report.html'), /\P{ASCII}/u);
   });
 
+  it('does not take its report for a client log if that comes first in a folder @slow', async () => {
+    const { stdout: wanted } = await runOnDisk(['summary', pathOf('logs')]);
+    for (const format of ['html', 'json', 'text']) {
+      await runOnDisk(['audit', '--sample', '--format', format, '-o', pathOf('logs/0-report')]);
+      const { code, stdout, stderr } = await runOnDisk(['summary', pathOf('logs')]);
+      assert.deepEqual([code, stdout], [0, wanted], format);
+      assert.match(stderr, /it is an audit report, not a log/);
+    }
+  });
+
   it('reports an unwritable path before it reads anything', async () => {
     for (const [file, reason] of [
       ['logs', /folder/],
