@@ -1,10 +1,18 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import type { EvidenceManifest } from '../../../../src/answers/export/manifest';
 import { cliCommands } from '../../../../src/cli/commands';
 import { parseCommandLine } from '../../../../src/cli/parsing/commandLine';
 import { logGroup } from '../../../fixtures/containers/storedEvents';
+import { skipOnWindows } from '../../../host/skips';
 import { until } from '../../../host/until';
 import { runOnDisk } from '../fakeIo';
 import { ExpiringGroup, hsms } from './expiringGroup';
@@ -160,6 +168,54 @@ describe('audit --evidence @slow', () => {
     const { code, stderr } = await running;
     assert.deepEqual([code, existsSync(folder)], [2, false]);
     assert.match(stderr, /It was interrupted/);
+  });
+
+  async function assertRefused(target: string, ...inputs: readonly string[]): Promise<void> {
+    const { code, stdout, stderr } = await runOnDisk(['audit', ...inputs, '--evidence', target]);
+    assert.deepEqual([code, stdout, existsSync(target)], [2, '', false], target);
+    assert.match(stderr, /a later run would read its files as logs/);
+  }
+
+  it('refuses a folder inside one that it reads, but not one beside that or beside named files', async () => {
+    const files = group.saveFiles(10);
+    await assertRefused(group.pathOf('files', '2026', 'q1'), files);
+    for (const [input, target] of [
+      [files, `${files}-q1`],
+      [group.pathOf('files', `${first}.log`), group.pathOf('files', 'q1')],
+    ] as const)
+      assert.equal((await runOnDisk(['audit', input, '--evidence', target])).code, 0, target);
+  });
+
+  it('refuses a folder inside that of the cache before it fetches anything', async () => {
+    await assertRefused(group.pathOf('cache', 'q1'), logGroup, '--cache', group.pathOf('cache'));
+    assert.deepEqual([group.endpoint.requests, existsSync(group.pathOf('cache'))], [[], false]);
+  });
+
+  it('takes a folder beside a cache in the working folder', async () => {
+    group.saveFiles(10);
+    const home = process.cwd();
+    process.chdir(group.pathOf('files'));
+    try {
+      await assertRefused('cloudhsm-logs-cache/q1', logGroup, '--cache', '.');
+      const { stderr } = await runOnDisk(['audit', logGroup, '--cache', '.', '--evidence', 'q1']);
+      assert.doesNotMatch(stderr, /a later run would read/);
+    } finally {
+      process.chdir(home);
+    }
+  });
+
+  it('refuses a folder to which a link leads from the logs, or that leads to them', async function () {
+    skipOnWindows(this, 'links');
+    const files = group.saveFiles(10);
+    const link = group.pathOf('link');
+    symlinkSync(files, link);
+    mkdirSync(group.pathOf('older'));
+    symlinkSync(files, group.pathOf('files', 'cycle'));
+    symlinkSync(group.pathOf('older'), group.pathOf('files', 'more'));
+    await assertRefused(group.pathOf('files', 'q1'), link);
+    await assertRefused(group.pathOf('link', 'q1'), files);
+    await assertRefused(group.pathOf('older', 'q1'), files);
+    await assertRefused(group.pathOf('files', 'q1'), logGroup, '--cache', link);
   });
 
   it('refuses a pipe, a search, and an output file among the evidence', async () => {
