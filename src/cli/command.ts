@@ -54,6 +54,8 @@ export interface CliCommand {
   isGate?(args: CommandArgs): boolean;
   /** Returns an error message, or undefined if the arguments are valid. */
   validate(args: CommandArgs): string | undefined;
+  /** Replaces an option's value `-` with the text on standard input, for `--output` to see before the command runs. */
+  withPipedValues?(args: CommandArgs, io: Io): Promise<CommandArgs>;
   /** @returns the exit code */
   run(args: CommandArgs, io: Io): Promise<number>;
 }

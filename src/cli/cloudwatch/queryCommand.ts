@@ -120,6 +120,10 @@ export const queryCommand: CliCommand = {
     validateQuery(args) ??
     validateTimeRange(args) ??
     validateLocal(args),
+  withPipedValues: async (args, io) =>
+    args.values.query === '-'
+      ? { ...args, values: { ...args.values, query: await readQueryText(args, io) } }
+      : args,
   run: (args, io) => runUntilInterrupted(args, io, ({ signal }) => run(args, io, signal)),
 };
 

@@ -7,7 +7,7 @@ import { listEvidenceFiles } from '../../sources/files/evidenceFolder';
 import { HumanError } from '../../sources/humanError';
 import { type CliCommand, type CommandArgs, stringValues } from '../command';
 import type { Io } from '../io';
-import { beginsAnswer, beginsExport, hasTableHeader, readHead } from './outputHeads';
+import { beginsAnswer, beginsExport, readHead } from './outputHeads';
 import { repeatExport } from './repeatedExport';
 
 export interface EarlierOutput {
@@ -102,14 +102,12 @@ function changedExportError(): HumanError {
 
 /** Whether the file has nothing that could be lost. */
 async function isReplaceable(file: string, { name }: CliCommand, io: Io): Promise<boolean> {
-  const role = await probeFile(file, io);
-  if (role !== 'client-log' && role !== 'other') return false;
   if (io.identify?.(file)?.size === 0) return true;
   const head = await readHead(file, io);
   // An export of `decode` is not read back if it has only client lines, yet may be their only copy.
-  if (beginsExport(head)) return false;
+  if (head === undefined || beginsExport(head)) return false;
   if (beginsAnswer(head)) return true;
   // Once its columns are edited, an export is no longer recognised as a log.
-  if (name === 'decode' && /\.(?:csv|ndjson|jsonl)$/i.test(file)) return hasTableHeader(head);
-  return role === 'other';
+  if (name === 'decode' && /\.(?:csv|ndjson|jsonl)$/i.test(file)) return false;
+  return (await probeFile(file, io)) === 'other';
 }

@@ -32,7 +32,8 @@ export async function runWithOutputFile(
   try {
     assertWritable(file, io);
     const earlier = await findEarlierOutput(file, command, args, io);
-    const { args: chosen, note } = chooseFormatByName(file, command, args, earlier.isExport);
+    const { args: named, note } = chooseFormatByName(file, command, args, earlier.isExport);
+    const chosen = (await command.withPipedValues?.(named, io)) ?? named;
     await assertKeepsRawLog(file, command, chosen, io);
     if (note !== undefined) printNote(io, note);
     const code = await run(chosen, {
