@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { statSync, utimesSync, writeFileSync } from 'node:fs';
 import type { Context } from 'mocha';
 import { skip, skipOnWindows } from '../../host/skips';
 import { type Example, pages, type Passage, passagesIn, readPage } from './manual/examples';
@@ -24,6 +24,7 @@ import { fits, updateExample } from './manual/shownOutput';
  *   with 0. CLOUDHSM_TEST_UPDATE=1 rewrites the lines that differ;
  * - an entry in `manual/expectations.ts`;
  * - a comment before its block or paragraph, such as `<!-- Not run: needs root. -->`.
+ * A command with `-o` is then run a second time.
  */
 
 function expectationOf({ text, isCommand }: Example): Expectation | undefined {
@@ -114,6 +115,16 @@ function assertShown(page: string, { source }: Passage, shown: string, output: s
   } else assert.equal(output, shown);
 }
 
+/** A scheduled job runs its command again, which must then replace the file of `-o`. */
+async function assertWritesAgain({ text, isCommand }: Example, reader: Reader): Promise<void> {
+  const [, file] = /\bcloudhsm-logs [^|;]* (?:-o|--output) (\S+)/.exec(text) ?? [];
+  if (!isCommand || file === undefined) return;
+  utimesSync(reader.pathOf(file), 0, 0);
+  const { code, stderr } = await reader.run(text);
+  const isReplaced = statSync(reader.pathOf(file)).mtimeMs > 0;
+  assert.ok(code !== 2 && isReplaced, `${text} cannot be run twice\n${stderr}`);
+}
+
 for (const page of pages) {
   const passages = passagesIn(readPage(page)).filter(({ examples }) => examples.some(isRunHere));
   if (passages.length === 0) continue;
@@ -136,6 +147,7 @@ for (const page of pages) {
           const { text, shown } = example;
           if (shown === undefined) await expectationOf(example)?.(text, reader);
           else assertShown(page, passage, shown, await outputOf(text, reader));
+          await assertWritesAgain(example, reader);
         }
       });
     }
