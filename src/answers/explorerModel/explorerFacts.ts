@@ -111,7 +111,8 @@ export function findLastCredibleUsecs({
 export function findLogsEnd(facts: ExplorerFacts): Exclude<VerdictEnd, 'period'> {
   const { canFetch, isOld, unread = [] } = facts.state;
   const [, last = 0] = findTimeEnds(facts) ?? [];
-  return canFetch && isOld !== true && !unread.some(({ to }) => to > last) ? 'now' : 'log';
+  const isBehind = isOld === true || facts.logs.some(({ missing }) => missing !== undefined);
+  return canFetch && !isBehind && !unread.some(({ to }) => to > last) ? 'now' : 'log';
 }
 
 /** Each HSM is looked up, and an old cluster has thousands. */

@@ -120,9 +120,17 @@ export function isFromLogGroup({ arn, unread }: NamedLog): boolean {
   return (arn ?? unread) !== undefined;
 }
 
-/** Whether a log is known to hold only some of its HSM's time. */
-export function isPartOfLog({ isPart, missing }: NamedLog): boolean {
-  return isPart === true || missing !== undefined;
+/**
+ * Whether a log is known to hold only some of its HSM's time. A stream that was read in full does not become a part
+ * when a later fetch fails: its `leftOut` then has the time that it lacks.
+ */
+export function isPartOfLog({ isPart, missing, unread }: NamedLog): boolean {
+  return isPart === true || (missing !== undefined && unread?.length !== 0);
+}
+
+/** The distinct sentences on what is missing from some logs. */
+export function listMissing(logs: readonly NamedLog[]): readonly string[] {
+  return [...new Set(logs.flatMap(({ missing }) => missing ?? []))];
 }
 
 /** Adapts a log as input for a record. */

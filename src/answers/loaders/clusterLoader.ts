@@ -16,12 +16,15 @@ import { withListings } from '../input/namedLog';
 import {
   cachedUntilNote,
   cacheNotes,
+  failedStreamsSentence,
   otherStreamNotes,
   readRestNotes,
   tailNotes,
   type TailStatus,
+  unfetchedSentence,
   unreadLoginNotes,
   unreadNotes,
+  unreadSentence,
 } from './clusterNotes';
 import { type ClusterAccess, ClusterStreams, type FetchContext } from './clusterStreams';
 import { followCluster } from './clusterTail';
@@ -95,6 +98,8 @@ export class ClusterLoader implements LogLoader {
   private askedAt: ReadTime | undefined;
   /** The last `askedAt` for which every stream has answered, or the last poll of a tail that has ended. */
   private readAt: ReadTime | undefined;
+  /** Whether a refresh or Live has failed, and neither has caught up since. */
+  private isBehind = false;
   private allowance: number;
   private readonly gaps: GapRange[] = [];
   /** Whether the last read looked for the events of a gap, and CloudWatch had none. */
@@ -132,7 +137,27 @@ export class ClusterLoader implements LogLoader {
 
   /** What the logs lack now. The last published ones may lack more. */
   get leftOut(): readonly LeftOutTime[] {
-    return this.streams.leftOut;
+    const { unfetched, streams } = this;
+    if (unfetched === undefined) return streams.leftOut;
+    return [...streams.leftOut, { cause: 'unfetched', ...toUsecsRange(unfetched) }];
+  }
+
+  /** The time since the last successful read or poll, if fetching its events has failed. */
+  get unfetched(): MsRange | undefined {
+    const { isBehind, lastRead } = this;
+    return isBehind && lastRead ? { ...allTime, from: lastRead.serviceMs } : undefined;
+  }
+
+  /** Says what a range lacks: of the streams that a search shows, or of any. Undefined if it lacks nothing. */
+  describeMissing(range = allTime, search?: Search): string | undefined {
+    const unread = this.unreadBesideFailed(range, search);
+    const failed = this.unread(range, search).length > 0 ? this.streams.failed : [];
+    const sentences = [
+      ...(failed.length > 0 ? [failedStreamsSentence(failed)] : []),
+      ...(unread.length > 0 ? [unreadSentence(unread)] : []),
+      ...this.describeUnfetched(range),
+    ];
+    return sentences.length > 0 ? sentences.join(' ') : undefined;
   }
 
   /** A stream's text for the contiguous read range that contains the given one; undefined if part of it is unread. */
@@ -190,6 +215,7 @@ export class ClusterLoader implements LogLoader {
 
   notes(search: Search): readonly PageNote[] {
     return [
+      ...this.failureNotes,
       ...this.unreadNotes(search),
       ...cacheNotes(this.streams),
       ...(this.isGapEmpty
@@ -221,6 +247,7 @@ export class ClusterLoader implements LogLoader {
         this.gaps.shift();
       }
       await this.readParts(search, context, onRead);
+      if (isRefreshing) this.isBehind = false;
       await this.searches.run(search, onFound, signal);
       if (isRefreshing) await streams.compareCache(context);
       await streams.readRetention(signal);
@@ -234,6 +261,7 @@ export class ClusterLoader implements LogLoader {
       // The user's Cancel gives a reason, and counts as a failure.
       const hasFailed = !signal.aborted || signal.reason instanceof HumanError;
       if (hasFailed && this.readAt === undefined) await this.readCached(search);
+      else if (hasFailed && (this.isStale || !this.isUpToDate)) this.isBehind = true;
       throw error;
     } finally {
       this.phase = { name: 'idle' };
@@ -251,9 +279,17 @@ export class ClusterLoader implements LogLoader {
         ...this.host,
         readAtMs: this.readAt?.serviceMs,
         onStatus: () => onRead(this.snapshot()),
+        onBehind: (isBehind) => {
+          if (isBehind === this.isBehind) return;
+          this.isBehind = isBehind;
+          onRead(this.snapshot());
+        },
         onEvents: () => this.publish(onRead),
         signal,
       });
+    } catch (error) {
+      if (!signal.aborted) this.isBehind = true;
+      throw error;
     } finally {
       this.readAt &&= laterOf(this.readAt, status.lastPoll);
       if (this.tailStatus === status) this.tailStatus = undefined;
@@ -281,10 +317,12 @@ export class ClusterLoader implements LogLoader {
   private get isStale(): boolean {
     const { tailStatus, host } = this;
     const askedAt = this.askedAt?.serviceMs ?? 0;
-    return (
-      this.refresh === 'due' ||
-      (tailStatus === undefined && this.toServiceTime(host.clock.nowMs()) - askedAt > freshMs)
-    );
+    const isOld = this.toServiceTime(host.clock.nowMs()) - askedAt > freshMs;
+    return this.refresh === 'due' || (tailStatus === undefined && (isOld || this.isBehind));
+  }
+
+  private get isUpToDate(): boolean {
+    return this.streams.isUpToDate(this.lastRead?.serviceMs);
   }
 
   /** Allows twice as much as has been read of a search's time. */
@@ -312,6 +350,26 @@ export class ClusterLoader implements LogLoader {
     this.lateEvents = 'recent';
   }
 
+  /** Like `unread`, without the failed streams of which nothing was read. They would make all times unread. */
+  private unreadBesideFailed(range: MsRange, search?: Search): readonly MsRange[] {
+    const { all, failed } = this.streams;
+    const others = (search ? selectStreams(search, all) : all).filter(
+      ({ stream, read }) => read.length > 0 || !failed.includes(stream.name),
+    );
+    return this.streams.unread(range, others);
+  }
+
+  private describeUnfetched(range = allTime): readonly string[] {
+    const { unfetched } = this;
+    return unfetched && unfetched.from < range.to ? [unfetchedSentence(unfetched.from)] : [];
+  }
+
+  private get failureNotes(): readonly PageNote[] {
+    const { failed } = this.streams;
+    const named = failed.length > 0 ? [failedStreamsSentence(failed)] : [];
+    return [...named, ...this.describeUnfetched()].map((sentence) => warningNote(sentence));
+  }
+
   /** Lists the unread times. Empty while reading, when they change with each step and the progress is shown. */
   private unreadNotes(search: Search): readonly PageNote[] {
     if (this.phase.name !== 'idle' || this.streams.all.every(({ read }) => read.length === 0))
@@ -319,12 +377,12 @@ export class ClusterLoader implements LogLoader {
     const { cachedUntilMs } = this.streams;
     if (cachedUntilMs !== undefined) return [cachedUntilNote(cachedUntilMs)];
     const time = toMsRange(search.time);
-    const unread = this.unread(time, search);
+    const unread = this.unreadBesideFailed(time, search);
     if (unread.length === 0) {
       const earlier = searchesForUser(search)
-        ? this.unread({ from: 0, to: time.from }, search)
+        ? this.unreadBesideFailed({ from: 0, to: time.from }, search)
         : [];
-      return [...unreadLoginNotes(earlier), ...otherStreamNotes(this.unread(time))];
+      return [...unreadLoginNotes(earlier), ...otherStreamNotes(this.unreadBesideFailed(time))];
     }
     const searched = this.searches.stateOf(search);
     // Without a filter pattern a search downloads more than reading does, and leaves the time unread.
@@ -371,8 +429,7 @@ export class ClusterLoader implements LogLoader {
         // The rules judge gaps as soon as everything is read.
         if (this.unread().length === 0) await this.streams.readLapses(context.fetcher);
         slices.grow(this.state.charactersIn({ ...slice, streams: all }), this.allowance);
-        if (this.streams.isUpToDate)
-          this.readAt = this.askedAt && laterOf(this.askedAt, this.readAt);
+        if (this.isUpToDate) this.readAt = this.askedAt && laterOf(this.askedAt, this.readAt);
         if (await this.streams.logs.index()) onRead(this.snapshot());
       } else if (!slices.shrink()) {
         throw new HumanError(
@@ -409,6 +466,7 @@ export class ClusterLoader implements LogLoader {
 
   private snapshot(progressText = this.progressMessage): LoadedLogs {
     const { leftOut } = this;
+    const [missing] = this.describeUnfetched();
     const { indexed } = this.streams.logs;
     // The sample's times are fixed, so it has no time of reading to measure a silence against.
     const readAtMs =
@@ -421,6 +479,7 @@ export class ClusterLoader implements LogLoader {
       readAtMs,
       emptyStreams,
       leftOut,
+      missing,
       unread: this.streams.unreadOf(log.origin).map(toUsecsRange),
     }));
     const doneSearch = this.phase.name === 'searchDone' ? this.phase.search : undefined;

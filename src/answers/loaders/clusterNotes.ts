@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { plainNote, readRestAction, warningNote } from '../explorerModel/pageNotes';
 import type { PageAction, PageNote } from '../explorerModel/viewModel';
 import { type Search, searchesForUser } from '../../log/search/search';
+import { formatList } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import { formatInteger } from '../../log/text/quantities';
 import { formatUtc } from '../../log/time/moments';
@@ -161,10 +162,24 @@ export function cacheNotes({ deleted, hasExpired }: ClusterStreams): readonly Pa
 }
 
 export function cachedUntilNote(untilMs: number): PageNote {
-  const time = formatUtc(msToUsecs(untilMs)).slice(0, 16);
   const text = 'The cached events were fetched up to {0} UTC. Later deliveries are absent.';
   const title = l10n.t('An event can arrive an hour late, so some from before then may be absent.');
-  return { ...warningNote(l10n.t(text, time)), title };
+  return { ...warningNote(l10n.t(text, formatMinute(untilMs))), title };
+}
+
+export function unfetchedSentence(lastReadMs: number): string {
+  const time = formatMinute(lastReadMs);
+  return l10n.t('Events that arrived after {0} UTC could not be fetched.', time);
+}
+
+export function failedStreamsSentence(names: readonly string[]): string {
+  const named = names.slice(0, maxNamed).map((name) => printable(name, 64));
+  if (names.length > maxNamed) named.push(l10n.t('{0} more', names.length - maxNamed));
+  return l10n.t('The log of {0} could not be read.', formatList(named));
+}
+
+function formatMinute(ms: number): string {
+  return formatUtc(msToUsecs(ms)).slice(0, 16);
 }
 
 function readMore(): PageAction {

@@ -62,6 +62,8 @@ export class ClusterStreams {
   hasExpired = false;
   /** Whether the events are from the cache, because the first fetch failed. */
   isFromCache = false;
+  /** The names of the streams that the last read failed on, unless it failed on all. */
+  failed: readonly string[] = [];
   /** The times whose events expired between two visits. */
   private lapses: readonly LeftOutTime[] = [];
   /** Infinity if events never expire. Undefined unless it was needed, and AWS has answered. */
@@ -107,22 +109,31 @@ export class ClusterStreams {
       .flatMap((one) => (this.unread(allTime, [one]).length === 0 ? one.stream : []));
   }
 
-  /** Whether the newest events of every stream are up to date. */
-  get isUpToDate(): boolean {
-    const hasEnd = (ranges: readonly MsRange[]): boolean => ranges.at(-1)?.to === endOfTimeMs;
-    return this.all.every(({ read, outdated }) => hasEnd(read) && !hasEnd(outdated));
+  /**
+   * Whether every stream has the events that arrived since an earlier read. They are fetched in slices, newest first.
+   * @param readAtMs without it, only the newest slice counts
+   */
+  isUpToDate(readAtMs = endOfTimeMs): boolean {
+    return this.all.every(
+      ({ read, outdated }) =>
+        read.at(-1)?.to === endOfTimeMs && outdated.every(({ to }) => to <= readAtMs - settleMs),
+    );
   }
 
   /** Lists the streams, and forgets the events of those that were deleted or replaced. */
   async list(signal: AbortSignal): Promise<readonly LogStream[]> {
     // Take the names before listing: a stream that a tail adds meanwhile must not be removed.
     const obsolete = new Set(this.logs.names);
+    this.failed = [];
     const [source, { cluster }] = [this.access.source(), this.access];
     const listing = listAllStreams(source, cluster, signal);
     const streams = await explainIfUnlogged(listing, source, cluster, signal);
     const listed = new Map<string, StreamProgress>();
+    const wasWhole = this.all.length > 0 && this.unread().length === 0;
     for (const stream of streams) {
-      const known = this.listed?.get(stream.name);
+      // A stream that appears after all was read has only new events, so the earlier log stays whole.
+      const added = wasWhole ? { stream, read: [allTime], outdated: [allTime] } : undefined;
+      const known = this.listed?.get(stream.name) ?? added;
       const isSame = known && String(identityOf(known.stream)) === String(identityOf(stream));
       listed.set(stream.name, isSame ? { ...known, stream } : { stream, read: [], outdated: [] });
       if (isSame) obsolete.delete(stream.name);
@@ -206,6 +217,8 @@ export class ClusterStreams {
     const { failure, unread } = result;
     // After a failure the events may be those of the cache.
     this.addPart(part, result, failure === undefined ? 'current' : 'outdated');
+    const failed = new Set(unread.map(({ stream }) => stream.name));
+    this.failed = failed.size < this.all.length ? [...failed] : [];
     if (failure !== undefined) throw failure;
     if (unread.length > 0) throw new HumanError(unreadMessages(unread).join(' '), 'retry');
     return true;

@@ -19,6 +19,8 @@ export interface FollowOptions extends ClusterAccess {
   readonly readAtMs: number | undefined;
   /** Called when the status has changed. */
   readonly onStatus: () => void;
+  /** Called with true at each failure, and with false each time that all streams have caught up. */
+  readonly onBehind?: (isBehind: boolean) => void;
   readonly onEvents: () => Promise<void>;
   readonly signal: AbortSignal;
 }
@@ -27,8 +29,9 @@ export interface FollowOptions extends ClusterAccess {
 export async function followCluster(
   logs: StreamIndexes,
   status: TailStatus,
-  { cluster, source, clock, isActive, readAtMs, onStatus, onEvents, signal }: FollowOptions,
+  options: FollowOptions,
 ): Promise<void> {
+  const { cluster, source, clock, isActive, readAtMs, onStatus, onBehind, signal } = options;
   // A tail that would stop at once must not start a billed session.
   logs.countLiveEvents(0);
   const { viewer } = status;
@@ -49,12 +52,14 @@ export async function followCluster(
     },
     onState: (state) => {
       status.state = state;
+      if (state.trouble !== undefined) onBehind?.(true);
       onStatus();
     },
     // Report the time even without events, so that the rules can notice a silent HSM.
     onCurrent: () => {
       const now = clock.nowMs() + (source().clockAhead ?? 0);
       status.lastPoll = { serviceMs: now, localMs: clock.nowMs() };
+      onBehind?.(false);
       if (now - (status.readAtMs ?? readAtMs ?? now) < recheckMs) return;
       status.readAtMs = now;
       onStatus();
@@ -62,7 +67,7 @@ export async function followCluster(
     clock,
     signal,
   });
-  const publish = createPublisher(logs, { clock, onEvents, signal });
+  const publish = createPublisher(logs, options);
   for await (const batch of batches) {
     const fresh = new Set(logs.addMixed(batch.map(({ stream, event }) => [stream.name, event])));
     for (const { event, isLate } of batch) {

@@ -71,7 +71,7 @@ export function* buildVerdict(
   facts.faults = [...facts.faults, ...(yield* findLapseFaults(context))];
   // An HSM that is in service now need not have been so in a period that has ended.
   const { streams } = scope;
-  if (streams && streams.readAtUsecs < to && !isPart && unreadFromUsecs === Infinity)
+  if (streams && streams.readAtUsecs < to && !isPart && streams.readAtUsecs <= unreadFromUsecs)
     observed.push(yield* observeEmptyStreams(streams, context));
   const [mixed, limits] = [warnOfSeveralClusters(facts), listVerdictNotes(context)];
   const notes = [...observed.flatMap((one) => one.notes ?? []), ...mixed, ...limits.notes];

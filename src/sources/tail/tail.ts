@@ -198,6 +198,7 @@ class Tail {
       const isFirst = which === 'all';
       yield* this.read({ which, lookBack: 'minute', isFirst, isThorough: isFirst, session });
     }
+    this.reportCurrent();
     let confirmedAt = clock.nowMs();
     for (let next = await session.next(); next !== undefined; next = await session.next()) {
       yield* this.emitLive([next]);

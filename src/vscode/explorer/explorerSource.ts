@@ -170,12 +170,13 @@ async function openClusterSource(
     nowMs,
     sourceLog: (log, search) => {
       const { obstacle } = pinned;
-      // The tab may still show logs from before the rest was read. Only unread times name no HSM.
-      const wasPatchy = log.leftOut?.some(({ hsm }) => hsm === undefined) === true;
+      // The tab may still show `log` as it was before the loader read the rest, or before a fetch failed.
+      const causes = log.leftOut?.map(({ cause }) => cause) ?? [];
+      const wasPatchy = causes.includes('unread') || (log.unread ?? []).length > 0;
+      const isBehind = causes.includes('unfetched') || loader.unfetched !== undefined;
       const isPatchy = wasPatchy || loader.unread().length > 0;
       const range = isPatchy ? toMsRange(search.time) : allTime;
-      const unread = loader.unread(range, search);
-      const missing = unread.length === 0 ? undefined : unreadSentence(unread);
+      const missing = loader.describeMissing(range, search);
       const of = (part: MsRange): SourceLog => {
         const source = streamUri({ connection, logGroup, stream: log.origin, range: part });
         return { ...log, source, cluster, isExplored: true };
@@ -185,10 +186,16 @@ async function openClusterSource(
         if (obstacle !== undefined) throw obstacle;
         const part = loader.contiguousText(log.origin, range);
         if (part !== undefined) {
-          const { leftOut } = loader;
-          const isPart = loader.unread().length > 0;
-          return { ...of(part.range), log: AuditLog.of(part.text), leftOut, isPart };
+          return {
+            ...of(part.range),
+            log: AuditLog.of(part.text),
+            leftOut: loader.leftOut,
+            missing: loader.describeMissing(part.range),
+            isPart: loader.unread().length > 0,
+          };
         }
+        // Neither a shorter range nor Read more helps while fetching fails.
+        if (loading.error !== undefined) throw loading.error;
         throw new HumanError(
           vscode.l10n.t(
             '{0} This needs every event in the time range. In the explorer, choose a shorter range or click Read more.',
@@ -197,7 +204,8 @@ async function openClusterSource(
         );
       };
       if (isPatchy) return { ...of(range), missing, isPatchy, contiguousPart };
-      return obstacle === undefined ? of(range) : { ...of(range), contiguousPart };
+      if (obstacle === undefined && !isBehind) return of(range);
+      return { ...of(range), missing: missing ?? log.missing, contiguousPart };
     },
     dispose: () => {
       const { streams = [], nameTag } = remembered();
