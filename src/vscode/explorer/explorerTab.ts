@@ -268,8 +268,9 @@ export class ExplorerTab implements vscode.Disposable {
 
   /** The logs that the indexes in `events` refer to. */
   get logs(): readonly SourceLog[] {
-    const { search, document, scheduler } = this;
-    return (scheduler.appliedLogs?.logs ?? []).map((log) => document.source.sourceLog(log, search));
+    const { search, document, scheduler, live } = this;
+    const logs = scheduler.appliedLogs?.logs ?? [];
+    return logs.map((log) => live.markIfFrozen(document.source.sourceLog(log, search)));
   }
 
   /** Whether the streams that are still being read cannot change what the search finds. */
@@ -528,7 +529,8 @@ export class ExplorerTab implements vscode.Disposable {
     this.debounce = setTimeout(() => this.loadForSearch(), debounceMs);
   }
 
-  private loadForSearch(): void {
+  /** Also fetches new events, if the last read is over a minute old or has failed. */
+  loadForSearch(): void {
     clearTimeout(this.debounce);
     this.loadAbort.abort();
     this.loadAbort = new AbortController();

@@ -7,6 +7,7 @@ import { describeLive, type LiveMode } from './liveStatus';
 import type { TabLoading } from './tabLoading';
 import type { LoadedLogs, ReadTime, TailViewer } from '../../answers/loaders/logLoader';
 import type { Arrivals } from '../../answers/explorerModel/table/arrivals';
+import type { SourceLog } from '../decodedText/sourceLogs';
 import type { ExplorerDocument } from './explorerSource';
 import type { StreamScope } from '../../answers/explorerModel/streamScope';
 import { ArrivalTracker, listTimedRows } from '../../answers/loaders/arrivalTracker';
@@ -96,6 +97,21 @@ export class LiveSwitch {
         .map(({ log }) => log.table.timeUsecs(log.length - 1))
         .filter(Number.isFinite),
     );
+  }
+
+  /** Marks a log of a paused tab, so that evidence does not call it whole. */
+  markIfFrozen(log: SourceLog): SourceLog {
+    // An existing `contiguousPart` takes the loader's events, which are not frozen.
+    if (this.shown !== this.frozen || log.contiguousPart !== undefined) return log;
+    const contiguousPart = (): SourceLog => ({
+      ...log,
+      leftOut: [
+        ...(log.leftOut ?? []),
+        { cause: 'unfetched', from: this.pausedAtUsecs, to: Infinity },
+      ],
+      missing: l10n.t('Live was paused, so the events that arrived since then are left out.'),
+    });
+    return { ...log, contiguousPart };
   }
 
   /** What Live has added since it was last switched on. It stays marked when Live is off. */

@@ -151,6 +151,49 @@ describe('exporting', () => {
     assert.ok(questions.at(-1)?.includes(`unfiltered, with all ${all}\n• A report on all`));
   });
 
+  /** Opens a new cluster with all but the last event, and waits until it can be exported. */
+  async function exploreCluster(): Promise<string> {
+    const group = `/aws/cloudhsm/cluster-refresh${Date.now()}`;
+    endpoint.store.seed(group, stream, storedEvents.slice(0, -1));
+    await vscode.commands.executeCommand('vscode.open', clusterUri(connection, group));
+    stubPrompt('showErrorMessage', () => undefined);
+    await until('it is exported', () => exportEvidence().then(Boolean, () => false));
+    return group;
+  }
+
+  it('warns that evidence is not whole after a failed reload, and fetches again for the next', async () => {
+    const group = await exploreCluster();
+    const warnings: string[] = [];
+    stubPrompt('showWarningMessage', (text: string) => void warnings.push(text));
+    questions = acceptQuestions();
+    const recover = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    try {
+      await vscode.commands.executeCommand('cloudhsm.reloadStream');
+      const [source] = (await exportEvidence()).sources;
+      assert.deepEqual([source?.whole, source?.complete], [false, false]);
+      for (const text of [source?.missing, questions.at(-1), warnings.at(-1)])
+        assert.match(text ?? '', /^Events that arrived after .* could not be fetched/);
+    } finally {
+      recover();
+    }
+    const late = { ...storedEvents.at(-1)!, timestamp: Date.now() };
+    endpoint.store.seed(group, stream, [late]);
+    const [source] = (await exportEvidence()).sources;
+    assert.deepEqual([source?.whole, source?.complete, source?.events], [true, true, count]);
+  });
+
+  it('does not call the rows of a paused Live whole', async () => {
+    await exploreCluster();
+    stubPrompt('showWarningMessage', () => undefined);
+    acceptQuestions();
+    await vscode.commands.executeCommand('cloudhsm.resumeTail');
+    await vscode.commands.executeCommand('cloudhsm.pauseTail');
+    const { sources, html } = await exportEvidence();
+    assert.deepEqual([sources[0]?.whole, sources[0]?.complete], [false, false]);
+    assert.match(sources[0]?.missing ?? '', /^Live was paused/);
+    assert.doesNotMatch(html, /The log has no gaps|main rules were not tested/);
+  });
+
   it('writes no evidence if the user declines what it would hold', async () => {
     await vscode.window.showTextDocument(streamUri({ connection, logGroup, stream }));
     stubPrompt('showWarningMessage', () => undefined);

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { formatList } from '../../../log/text/lists';
 import { printable } from '../../../log/text/printable';
 import { pluralise, formatInteger } from '../../../log/text/quantities';
+import { formatUtc } from '../../../log/time/moments';
 import { dayUsecs } from '../../../log/time/units';
 import type { Routine } from '../../findings/activity/routine';
 import { groupIncidents } from '../../findings/incidentGroups';
@@ -45,7 +46,7 @@ export function buildFrontPage(input: DocumentFacts): FrontPage {
   const given = (term: string, text: string | undefined): FrontPage['scope'] =>
     text === undefined ? [] : [[term, printable(text, 40)]];
   const lacking = formatList(listUnloggedDays(input));
-  const leading = [describeIncidents(input), ...describeLogIntegrity(input)];
+  const leading = [...describeOutcome(input), ...describeLogIntegrity(input)];
   const verdict = [
     // A changed log comes first, because every other statement depends on the log.
     ...(input.checkpoint?.result === 'changed' ? leading.toReversed() : leading),
@@ -68,6 +69,7 @@ export function buildFrontPage(input: DocumentFacts): FrontPage {
       ...(lacking === ''
         ? []
         : [[l10n.t('Requested, but not in the log'), { kind: 'alarm', text: lacking }] as const]),
+      ...listUnfetchedTime(input),
     ],
     verdict,
     sections: [
@@ -81,8 +83,25 @@ export function buildFrontPage(input: DocumentFacts): FrontPage {
   };
 }
 
+function listUnfetchedTime({ facts }: DocumentFacts): FrontPage['scope'] {
+  if (facts.unreadFromUsecs >= facts.toUsecs) return [];
+  const text = l10n.t('Events after {0} UTC', formatUtc(facts.unreadFromUsecs).slice(0, 16));
+  return [[l10n.t('Not fetched'), { kind: 'alarm', text }]];
+}
+
 function statement(lead: string, rest: string): DocText {
   return [{ kind: 'strong', text: lead }, ` ${rest}`];
+}
+
+/** A part of a log gets no all-clear, because the main rules do not run on it. */
+function describeOutcome(input: DocumentFacts): readonly DocText[] {
+  if (!input.verdict.isPart) return [describeIncidents(input)];
+  const untested: DocText = [
+    { kind: 'alarm', text: l10n.t('The main rules were not tested:') },
+    ` ${l10n.t('those on key exports and unusual work need the whole log, so incidents may be missing.')}`,
+  ];
+  const hasOpen = openIncidents(input.verdict).length > 0;
+  return hasOpen ? [describeIncidents(input), untested] : [untested];
 }
 
 function describeNoIncidents(input: DocumentFacts): DocText {
@@ -260,7 +279,7 @@ function measureFreeHeight(verdict: readonly DocText[], input: DocumentFacts): n
   const remarks =
     Number(beginsLate) +
     Number(input.checkpoint !== undefined) +
-    2 * Math.sign(listUnloggedDays(input).length);
+    2 * Math.sign(listUnloggedDays(input).length + listUnfetchedTime(input).length);
   const others = remarks * line + countHsmRows(input) * (row + line);
   return page - sentences.reduce((sum, height) => sum + height, others);
 }
@@ -272,7 +291,9 @@ function buildIncidentList(input: DocumentFacts, room: number): DocSection {
   const minor = input.verdict.changes.length;
   const remarks = [
     open.length > 0 && l10n.t('Details follow.'),
-    open.length === 0 && l10n.t('No open incidents.'),
+    input.verdict.isPart
+      ? l10n.t('Incidents may be missing.')
+      : open.length === 0 && l10n.t('No open incidents.'),
     reviewed > 0 && l10n.t('Already reviewed: {0}.', formatInteger(reviewed)),
     minor > 0 && l10n.t('Minor changes: {0}.', formatInteger(minor)),
     excepted > 0 && l10n.t('Excepted findings: {0}.', formatInteger(excepted)),

@@ -40,20 +40,22 @@ const pollMs = 200;
 /**
  * Waits until the explorer has loaded what an export needs, and returns its events. Accepts client logs.
  * @param tab the explorer in which the command began, if any; the user may leave it meanwhile
- * @param needed `matches` for the search's results; `senders` also infers users, which needs every stream
+ * @param needed `matches` for the search's results; `senders` also infers users, which needs every stream; `newest`
+ * fetches a cluster's new events first
  */
 export async function waitForEvents(
   context: LogContext,
   tab: ExplorerTab | undefined,
-  needed: 'matches' | 'senders',
+  needed: 'matches' | 'senders' | 'newest',
 ): Promise<ChosenEvents> {
   const take = () =>
     getChosenEvents({ ...context, activeExplorer: () => tab }, { takesClients: true });
   if (tab === undefined) return take();
+  if (needed === 'newest') tab.loadForSearch();
   const title =
-    needed === 'matches'
-      ? vscode.l10n.t('Reading the events to export')
-      : vscode.l10n.t('Reading the rest of the cluster, to tell who sent each command');
+    needed === 'senders'
+      ? vscode.l10n.t('Reading the rest of the cluster, to tell who sent each command')
+      : vscode.l10n.t('Reading the events to export');
   return withCancellableProgress(title, async (signal) => {
     while (!tab.isClosed) {
       if (needed === 'matches' && tab.hasAllMatches) return take();

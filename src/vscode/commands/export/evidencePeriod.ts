@@ -13,7 +13,7 @@ import {
   findStoredOrigins,
   type LogOrigins,
 } from '../record/logOrigins';
-import { getChosenEvents, getContiguousEvents } from './chosenEvents';
+import { getChosenEvents, getContiguousEvents, waitForEvents } from './chosenEvents';
 
 interface LastPeriod {
   readonly name: string;
@@ -34,19 +34,25 @@ export async function rememberPeriod(
 }
 
 /**
- * Asks whether to export the displayed events or the period of the last report, if the two differ.
+ * Fetches a cluster's new events. Then asks whether to export the displayed events or the period of the last report, if the two differ.
  * @returns undefined on Escape
  */
 export async function askForEvidenceEvents(
-  context: CommandContext,
+  commandContext: CommandContext,
 ): Promise<ChosenEvents | undefined> {
-  const [displayed, uri] = [await getChosenEvents(context), activeLogUri(context)];
+  const explorer = commandContext.activeExplorer();
+  // The user may go to another tab during the fetch.
+  const context = { ...commandContext, activeExplorer: () => explorer };
+  const uri = activeLogUri(context);
+  if (explorer?.document.address.kind === 'cluster')
+    await waitForEvents(context, explorer, 'newest');
+  const displayed = await getChosenEvents(context);
   const stored = uri && findStoredOrigins(uri);
   const last = stored && context.globalState.get<LastPeriod>(stateKeyFor(stored, lastPeriodKey));
   const isPart = displayed.logs.some(({ contiguousPart }) => contiguousPart !== undefined);
   if (last === undefined || (last.search === displayed.address.search && !isPart))
     return getContiguousEvents(context);
-  const tab = context.activeExplorer()?.document;
+  const tab = explorer?.document;
   const isOfStreams = tab !== undefined && parseStreamScope(tab.uri) !== undefined;
   const reportItem = {
     label: last.search === '' ? vscode.l10n.t('The whole log') : last.name,

@@ -13,6 +13,7 @@ import { hostSlicing, inSlices, type Steps } from '../../../log/collections/slic
 import { bareName } from '../../addresses/tabName';
 import { writeFileAtomically } from '../../files/atomicFiles';
 import type { VisibleClientRows } from '../../../answers/explorerModel/client/clientSelection';
+import { listMissing } from '../../../answers/input/namedLog';
 import type { CommandFactory } from '../context';
 import { askForExportChoice, waitForEvents } from './chosenEvents';
 import { askForTarget, proposeFolder, offerToOpenEvents } from './exportTarget';
@@ -85,10 +86,10 @@ function* mergeClientRows(
 
 /** Asks for confirmation if events are known to be missing, since the file cannot record that. */
 async function confirmPartialExport({ logs }: EventList): Promise<boolean> {
-  const missing = new Set(logs.flatMap((log) => log.missing ?? []));
-  if (missing.size === 0) return true;
+  const missing = listMissing(logs);
+  if (missing.length === 0) return true;
   const accept = vscode.l10n.t('Export What Is Shown');
-  const warning = withoutLinks([...missing].join(' '));
+  const warning = withoutLinks(missing.join(' '));
   return (await vscode.window.showWarningMessage(warning, accept)) === accept;
 }
 

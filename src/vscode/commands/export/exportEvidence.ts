@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { listMissing } from '../../../answers/input/namedLog';
 import { LogSet } from '../../../answers/logSet/logSet';
 import { describeEvidence } from '../../export/evidenceContents';
 import { buildEvidenceFiles } from '../../../answers/export/evidenceFiles';
@@ -62,6 +63,7 @@ export const exportEvidence: CommandFactory = (context) => async () => {
       baseName(target),
     ),
     vscode.l10n.t('Show Manifest'),
+    listMissing(chosen.logs),
   );
 };
 

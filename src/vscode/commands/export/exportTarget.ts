@@ -50,12 +50,19 @@ export function offerToOpenEvents(target: vscode.Uri, count: number): Promise<vo
   );
 }
 
-/** Shows a message with a button that opens `target`. */
+/**
+ * Shows a message with a button that opens `target`.
+ * @param warnings sentences that come first, and make it a warning
+ */
 export async function offerToOpen(
   target: vscode.Uri,
   sentence: string,
   open = vscode.l10n.t('Open'),
+  warnings: readonly string[] = [],
 ): Promise<void> {
-  const chosen = await vscode.window.showInformationMessage(withoutLinks(sentence), open);
+  const message = withoutLinks([...warnings, sentence].join(' '));
+  const chosen = await (warnings.length > 0
+    ? vscode.window.showWarningMessage(message, open)
+    : vscode.window.showInformationMessage(message, open));
   if (chosen === open) await vscode.commands.executeCommand('vscode.open', target);
 }

@@ -16,6 +16,7 @@ import { formatKeepAdvice } from './reportCheckpoints';
  * Says where a report and its checkpoint were saved, and offers to show the report rendered.
  * The message repeats the verification result from the report's first page.
  * @param checkpoint `unsaved` if another message offers to save it
+ * @param missing sentences on what the logs lack, which make the message a warning
  */
 export async function offerReport(
   target: vscode.Uri,
@@ -23,6 +24,7 @@ export async function offerReport(
   test: CheckpointTest | undefined,
   checkpoint: vscode.Uri | 'unsaved' | undefined,
   { incidents, facts }: Verdict,
+  missing: readonly string[],
 ): Promise<void> {
   const open = vscode.l10n.t('Open');
   const print = printButton(target);
@@ -31,9 +33,11 @@ export async function offerReport(
     vscode.env.uiKind === vscode.UIKind.Desktop && vscode.env.remoteName === undefined;
   const calendar = new Calendar(facts.firstUsecs, facts.endUsecs);
   const [lead, , isSound] = claimVerification({ checkpoint: test, facts, calendar });
-  const result = isSound ? 'unchanged' : test?.result === 'changed' ? 'changed' : 'incomplete';
+  const isFine = isSound && missing.length === 0;
+  const result = isFine ? 'unchanged' : test?.result === 'changed' ? 'changed' : 'incomplete';
   const sentences = [
     ...(test === undefined ? [] : [lead.replace(/:$/, '.')]),
+    ...missing,
     vscode.l10n.t('The report is in {0}.', baseName(target)),
   ];
   if (checkpoint === undefined)

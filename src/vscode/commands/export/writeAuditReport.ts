@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { clustersOf } from '../../../answers/input/namedLog';
+import { clustersOf, listMissing } from '../../../answers/input/namedLog';
 import { auditWithHsmList } from '../../../answers/questions/audit';
 import { checkpointLogSet } from '../../../answers/questions/checkpoint';
 import { generateReportBytes, type ReportOptions } from '../../../answers/questions/report';
@@ -83,7 +83,7 @@ export const writeAuditReport: CommandFactory = (context) => async (chosen?: Log
   if (saved !== 'unsaved') await remember(saved);
   if (stored) await rememberPeriod(context, stored, span.name, period);
   await Promise.all([
-    offerReport(target, html, checkpoint, saved, verdict),
+    offerReport(target, html, checkpoint, saved, verdict, listMissing(set.logs)),
     next && saved === 'unsaved' && offerToSaveCheckpoint(next, target).then(remember),
   ]);
 };
