@@ -20,6 +20,30 @@ const isAudit = ({ message }: StoredEvent): boolean => message.startsWith('Time'
 const messages = (content: string, sizes?: readonly number[]): readonly string[] =>
   readBytes(content, sizes).records.map(({ message }) => message);
 
+describe('numbered lines of a tool that prefixes only the first line of an event', () => {
+  const events = sampleEvents().filter(isAudit);
+  const tailed = events.map((event) => ({
+    ...event,
+    message: `${new Date(event.timestamp).toISOString()} ${event.stream} ${event.message.trim()}`,
+  }));
+
+  for (const file of ['', 'tail.txt-', 'hsm-nwbbiqbjzjk.log-']) {
+    it(`yield whole events with their streams after “${file}1-”`, () => {
+      const content = eachLine((line, number) => `${file}${number}-${line}`)(tailed);
+      assert.deepEqual(
+        readBytes(content, [61, 300]).records.map(({ message, stream }) => [message, stream]),
+        events.map(({ message, stream }) => [message.trim(), stream]),
+      );
+    });
+  }
+
+  it('do not join the time in one file to the fields in another', () => {
+    const fileOf = (line: string): string => (line.includes('Time:') ? 'one.log' : 'other.log');
+    const content = eachLine((line, number) => `${fileOf(line)}-${number}-${line}`)(tailed);
+    assert.equal(messages(content).length, 2 * events.length);
+  });
+});
+
 describe('lines that a tool has changed', () => {
   for (const [what, write] of Object.entries(lineChanges)) {
     it(`yield the original events: ${what}`, () => {
