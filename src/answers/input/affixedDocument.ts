@@ -44,8 +44,8 @@ interface BlankedText {
 const stepLength = 1 << 16;
 
 /** Replaces the affixes with spaces. */
-function* blankAffixes(text: string): Steps<BlankedText> {
-  const affixes = new Affixes();
+function* blankAffixes(text: string, isHead = false): Steps<BlankedText> {
+  const affixes = new Affixes(undefined, isHead);
   const parts: string[] = [];
   const origins: RecordOrigin[] = [];
   const offsets: number[] = [];
@@ -71,7 +71,9 @@ function* blankAffixes(text: string): Steps<BlankedText> {
 /** The start of a text as the editor's index reads it. */
 export function blankHead(text: string): string {
   const head = text.slice(0, headLength);
-  return isAffixedText(head) ? atOnce(blankAffixes(head)).content : head;
+  return isAffixedText(head)
+    ? atOnce(blankAffixes(head, head.length === headLength)).content
+    : head;
 }
 
 /** Gives the events the HSMs that the command line gives those of the file at this path. */

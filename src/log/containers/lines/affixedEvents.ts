@@ -10,7 +10,14 @@ class AffixStripper extends Stripper {
     return this.affixes.read(this.completeLines(ended), ended || this.isFull, {
       remove,
       addOrigin: (at, { stream, isGuess, cluster, former }) =>
-        this.origins.push({ stream, isGuess, cluster, former, line: this.lineAt(at) }),
+        this.origins.push({
+          stream,
+          isGuess,
+          cluster,
+          former,
+          line: this.lineAt(at),
+          offset: this.offset + at,
+        }),
       addFormerEnd: (end) => {
         const last = this.origins.pop();
         if (last !== undefined) this.origins.push({ ...last, former: { ...last.former, end } });

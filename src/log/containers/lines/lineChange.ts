@@ -33,6 +33,9 @@ const minSuffixLines = 8;
 /** Labels that directly follow `Time`. */
 const secondLabels: ReadonlySet<string | undefined> = new Set(['Sequence No', 'Version No']);
 
+/** Longer than any user name. */
+const wholeTime = /Time: [\d/]{8} [\d:.]{15}, usecs:\d{16}/;
+
 interface LabelledLine {
   readonly index: number;
   readonly text: string;
@@ -55,7 +58,8 @@ export function detectLineChange(head: string): LineChange | undefined {
     labelled.push({
       index,
       text,
-      label: location.label,
+      // A prefix may look like a field.
+      label: wholeTime.test(text) ? 'Time' : location.label,
       prefix: text.slice(0, location.at).trim(),
     });
   });

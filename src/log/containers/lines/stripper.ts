@@ -1,6 +1,6 @@
 import { lastAtOrBefore } from '../../collections/binarySearch';
 import type { Container } from '../container';
-import type { NoteLocation } from '../sourceLocation';
+import type { NoteLocation, SourceLocation } from '../sourceLocation';
 import { mergeOrigins, type RecordOrigin } from '../fields/recordOrigin';
 import { RecordReader } from '../records/recordReader';
 import { TextRecords } from '../text/textRecords';
@@ -18,6 +18,12 @@ export function unwrapWithStripper(
   return (sink, options) => new (options.depth < maxDepth ? Reader : TextRecords)(sink, options);
 }
 
+interface PlacedOrigin extends RecordOrigin {
+  readonly line: number;
+  /** In the file. It tells the events of one line apart. */
+  readonly offset?: number;
+}
+
 export type Remove = (start: number, end: number) => void;
 
 /**
@@ -29,14 +35,14 @@ export abstract class Stripper extends RecordReader {
   private readonly removals = [0];
   private readonly shifts = [this.options.offset ?? 0];
   private written = 0;
-  /** The lines at which the origin named by the removed text changes. */
-  protected readonly origins: (RecordOrigin & { readonly line: number })[] = [];
+  /** The places at which the origin named by the removed text changes. */
+  protected readonly origins: PlacedOrigin[] = [];
 
   private readonly inner = this.options.inside(
     {
       event: (event) => {
         const { kind, message, source } = event;
-        const origin = mergeOrigins(event, this.originAt(source?.line ?? Infinity));
+        const origin = mergeOrigins(event, this.originAt(source));
         this.output.event(kind, message, this.mapToOriginal(source), origin);
       },
       page: (claims) => this.sink.page?.(claims),
@@ -79,21 +85,31 @@ export abstract class Stripper extends RecordReader {
     return consumed;
   }
 
-  /** The origin that a line's prefix named. Lines must be requested in order. */
-  private originAt(line: number): RecordOrigin {
-    while (this.origins[1] !== undefined && this.origins[1].line <= line) this.origins.shift();
-    return this.origins[0] ?? {};
+  /** The origin that an event's prefix named. Events must be requested in order. */
+  private originAt(source: SourceLocation | undefined): RecordOrigin {
+    const { origins } = this;
+    const line = source?.line ?? Infinity;
+    while (origins[1] !== undefined && origins[1].line <= line) {
+      const isSameLine = source !== undefined && origins[0]?.line === line;
+      if (isSameLine && this.offsetInFile(source.offset) < (origins[1].offset ?? 0)) break;
+      origins.shift();
+    }
+    return origins[0] ?? {};
+  }
+
+  private offsetInFile(stripped: number): number {
+    return stripped + (this.shifts[lastAtOrBefore(this.removals, stripped)] ?? 0);
   }
 
   private mapToOriginal<Location extends NoteLocation>(
     location: Location | undefined,
   ): Location | undefined {
     if (location === undefined || this.options.withLocations === false) return undefined;
-    const inFile = (at: number): number =>
-      at + (this.shifts[lastAtOrBefore(this.removals, at)] ?? 0);
-    const offset = inFile(location.offset);
+    const offset = this.offsetInFile(location.offset);
     const length =
-      location.length === 0 ? 0 : inFile(location.offset + location.length - 1) + 1 - offset;
+      location.length === 0
+        ? 0
+        : this.offsetInFile(location.offset + location.length - 1) + 1 - offset;
     return { ...location, offset, length };
   }
 }

@@ -30,7 +30,7 @@ export abstract class RecordReader implements Unwrapper {
   private retryLength = 0;
   private step = longStep;
   /** The window's offset in the file. */
-  private offset: number;
+  protected offset: number;
   /** The line at the offset `counted`. */
   private line = 1;
   private counted = 0;

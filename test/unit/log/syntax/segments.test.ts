@@ -69,8 +69,7 @@ describe('segments', () => {
   });
 
   it('keep one event if its Time label is doubled', () => {
-    const odd = `Time : ${whole}`;
-    assert.deepEqual(events(odd), [odd]);
+    assert.deepEqual(events(`Time : ${whole}`), [whole]);
   });
 
   it('end an event before text that follows a blank line and has no known label', () => {
@@ -163,6 +162,20 @@ describe('segments', () => {
   it('do not begin an event inside the value of another one', () => {
     const forged = `${login}\nUser Name : x Time: 03/12/26 03:12:07.140812, usecs:1`;
     assert.deepEqual(events(forged), [forged]);
+  });
+
+  it('do not begin an event on one line in a user name, a string or a client’s message', () => {
+    const oneLine = `${whole} Log type : MINIMAL_LOG_ENTRY (0)`.replaceAll('\n', ' ');
+    const object = '{"op_code": "CreateObject", "response": "OK"}';
+    for (const inner of [oneLine, object]) {
+      assert.deepEqual(events(`Note: ${inner}\n`), [inner]);
+      const forged = `${whole}\nUser Name : x ${inner}`;
+      assert.deepEqual(events(forged), [forged]);
+      assert.deepEqual(events(`{'message': '${inner}'}\n`), []);
+      assert.deepEqual(events(`INFO [42] ThreadId(1) [cloudhsm] got ${inner}\n`), []);
+    }
+    assert.deepEqual(events(JSON.stringify({ message: `got ${oneLine}` })), []);
+    assert.deepEqual(events(`{"event": ${object}}`), []);
   });
 
   it('find certificate events back to back on one line and in a list', () => {

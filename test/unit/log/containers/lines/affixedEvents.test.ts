@@ -138,6 +138,28 @@ describe('a prefix that a script has put before each event', () => {
     assert.equal(detectContainer(lines.join('')), undefined);
   });
 
+  it('may differ in a chosen name that begins or ends like an id', () => {
+    for (const start of ['cloudhsm', 'hsm', 'cluster']) {
+      const form: AffixedForm = ({ text }, at) =>
+        `${at} ${start}-${at % 2 ? 'development' : 'staging'} ${text}\n`;
+      const found = read(writeAffixed(events, form));
+      assert.deepEqual([found.texts, found.stray], [texts, []]);
+    }
+  });
+
+  it('is cut from a bracket after a lost line break, but not from digits if it is a counter', () => {
+    const readJoined = (end: string) => {
+      const lost = texts.findIndex((text, at) => at > 2 && new RegExp(`${end}$`).test(text));
+      const content = writeAffixed(
+        events,
+        ({ text }, at) => `${at}: ${text}${at === lost ? '' : '\n'}`,
+      );
+      return read(content).texts[lost]?.slice(texts[lost]?.length);
+    };
+    assert.equal(readJoined('\\)'), '');
+    assert.match(readJoined('\\d') ?? '', /^\d+:$/);
+  });
+
   it('is waited for when the first event comes through a pipe', () => {
     const content = writeAffixed(events.slice(0, 3), streamColumns.oneLine);
     for (let end = 1; end < content.length; end++)
@@ -213,6 +235,40 @@ describe('the stream’s name after each event', () => {
       ({ hsm, text }) => `Log Stream: ${hsm}\nTimestamp: ${isoOf(text)}\nMessage: ${text}\n\n`,
     );
     assert.deepEqual(read(labelled).streams, unnamed.streams);
+  });
+
+  for (const [name, form] of Object.entries<AffixedForm>({
+    labelled: ({ hsm, text }) => `Log stream: ${hsm}\n${text}\n\n`,
+    bare: ({ hsm, text }) => `${hsm}\n${text}\n`,
+    aboveTime: ({ hsm, text }) => `${hsm}\n${isoOf(text)}\n${text}\n`,
+  })) {
+    it(`is not the heading of the next event in a copy without its first, in the form ${name}`, () => {
+      const copy = writeAffixed(events, form).replace(/.*\n/, '');
+      for (const content of [copy, copy.replaceAll('\n', '\r\n')])
+        for (const sizes of [[Infinity], [11, 300]])
+          assert.deepEqual(read(content, sizes).streams, unnamed.streams);
+    });
+  }
+
+  it('may stand below each event, also after a blank line', () => {
+    for (const gap of ['\n', '\n\n']) {
+      const content = writeAffixed(events, ({ hsm, text }) => `${text}${gap}${hsm}\n`);
+      assert.deepEqual(read(content, [11, 300]), { texts, streams, stray: [] });
+    }
+  });
+
+  it('is told from a heading by its form in a log that is too long to be held back @slow', () => {
+    const copies = Math.ceil(2 ** 22 / texts.join('').length);
+    const lastStreams = (form: AffixedForm) =>
+      read(writeAffixed(events, form).repeat(copies)).streams.slice(-events.length);
+    assert.deepEqual(
+      lastStreams(({ hsm, text }) => `${text}\n\n${hsm}\n`),
+      streams,
+    );
+    assert.deepEqual(
+      lastStreams(({ hsm, text }) => `${text}\n\nLog stream: ${hsm}\n`),
+      unnamed.streams,
+    );
   });
 
   it('must be an id', () => {
