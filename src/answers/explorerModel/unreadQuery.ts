@@ -4,7 +4,7 @@ import { allTimes } from '../../log/search/searchTimes';
 
 /** What CloudWatch is asked about the times that a tab has not read. */
 export function buildUnreadQuery(search: Search): SearchQuery {
-  return { where: { ...search, time: allTimes }, sendsFailedWord: true };
+  return { where: { ...search, time: allTimes }, mayMissEvents: true };
 }
 
 /** Without a filter pattern, CloudWatch returns every event. */

@@ -136,8 +136,8 @@ export async function searchAndPrint(
   if (printer.count === 0 && result.unread.length === 0) {
     const sentence =
       request.range.from > 0 && absence?.mayHaveEarlier !== false
-        ? 'Nothing was found. --since searches further back; text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.'
-        : 'Nothing was found. Text is case-sensitive, and CloudWatch finds a name only as you typed it or in lower case.';
+        ? 'Nothing was found. --since searches further back; text is case-sensitive.'
+        : 'Nothing was found. Text is case-sensitive.';
     printNote(io, l10n.t(sentence));
     const spacing =
       'The spacing must match too, and an HSM may put tabs before a colon. --where finds a field however it is spaced, as in --where opcode:CN_LOGIN.';

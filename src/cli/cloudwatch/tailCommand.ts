@@ -34,6 +34,7 @@ import {
   resolveFetchRange,
   untilOption,
 } from '../options/timeOption';
+import { whereOptionWithoutSender } from '../options/whereOption';
 import { partitionPoint } from '../../log/collections/binarySearch';
 
 const defaultLookbackMs = 600_000;
@@ -44,6 +45,7 @@ export const tailCommand: CliCommand = {
   operands: 'GROUP',
   options: {
     ...filterOptions,
+    where: whereOptionWithoutSender,
     stream: streamsOption,
     since: sinceOption(() => l10n.t('{0}; with --tail, the start of the log', defaultSince)),
     until: { ...untilOption, about: () => l10n.t('the end time, exclusive: 17:00, +30m') },

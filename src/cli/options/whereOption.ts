@@ -94,12 +94,17 @@ export function diagnoseWhere(
   printDiagnosis(diagnosis, search, set.times.lastUsecs, io);
 }
 
+/** @param userTerms the terms for users that the command takes */
+function describeWhere(userTerms: string): string {
+  return l10n.t(
+    'only events that match: words (in a user name, HSM, opcode or response), "exact text", {0}, key:, is:failed, what:, hsm:, opcode:, response:, since:, until:; * matches any characters, - excludes; combine with OR, AND, NOT and parentheses',
+    userTerms,
+  );
+}
+
 export const whereOption: CliOption = {
   value: 'SEARCH',
-  about: () =>
-    l10n.t(
-      'only events that match: words (in a user name, HSM, opcode or response), "exact text", user:, by:, key:, is:failed, what:, hsm:, opcode:, response:, since:, until:; * matches any characters, - excludes; combine with OR, AND, NOT and parentheses',
-    ),
+  about: () => describeWhere('user:, by:'),
   prefixes: () =>
     Object.fromEntries(
       [...fieldsByName].map(([name, field]) => [`${name}:`, searchFields[field]()]),
@@ -111,4 +116,10 @@ export const whereOption: CliOption = {
     if (fault !== undefined) return l10n.t('is not understood: {0}', formatWhereFault(fault));
     return isEmptySearch(search) ? l10n.t('needs something to search for') : undefined;
   },
+};
+
+/** For a command that reads no earlier logins. */
+export const whereOptionWithoutSender: CliOption = {
+  ...whereOption,
+  about: () => describeWhere('user:'),
 };

@@ -20,6 +20,7 @@ import { JoinedTexts } from '../table/joinedLog';
 import { formatHex } from '../text/exactNumber';
 import { wholeOpcodeName } from '../search/opcodeInput';
 import { verbatimParts } from '../search/valueMatching';
+import { findsOnlyLogins } from './searchCommands';
 
 /** Search criteria. All must match. */
 export interface SearchQuery {
@@ -32,10 +33,10 @@ export interface SearchQuery {
   /** A search as it was typed. */
   readonly where?: Search;
   /**
-   * Whether the word `failed` in `where` is sent too. That misses a failure which prints only its code, so it is only
-   * for a search that is not taken for complete.
+   * Whether the result is not taken for complete, so that user names and the word `failed` are sent too. That misses a
+   * name in another case, and a failure which prints only its code.
    */
-  readonly sendsFailedWord?: boolean;
+  readonly mayMissEvents?: boolean;
 }
 
 /** The `filter` of a query from a search without relative times; none for an empty one. */
@@ -57,14 +58,17 @@ export const maxFilterPatternLength = 1024;
  * vary with the firmware.
  */
 export function buildFilterPattern(query: SearchQuery): string {
-  const { filter, text, pattern, where, sendsFailedWord = false } = query;
+  const { filter, text, pattern, where, mayMissEvents = false } = query;
   if (pattern !== undefined) return pattern;
+  const isOfLogins = findsOnlyLogins([...(filter?.terms ?? []), ...(where?.terms ?? [])]);
+  // A failed login prints the name as it was typed, and a search for logins has a pattern without it.
+  const sent = { names: mayMissEvents && !isOfLogins, failedWord: mayMissEvents };
   const kinds = [
-    ...termsOf(filter?.terms),
+    ...termsOf(filter?.terms ?? [], sent),
     text === undefined ? [] : [patternTerm(text)],
-    ...termsOf(where?.terms, sendsFailedWord),
+    ...termsOf(where?.terms ?? [], sent),
   ];
-  const expressible = kinds.filter(isExpressible);
+  const expressible = preferRare(kinds.filter(isExpressible));
   const single = expressible.flatMap((terms) => (terms.length === 1 ? terms : [])).join(' ');
   if (single !== '' && single.length <= maxFilterPatternLength) return single;
   const several = expressible.map((terms) => terms.map((one) => `?${one}`).join(' '));
@@ -74,12 +78,27 @@ export function buildFilterPattern(query: SearchQuery): string {
 /** Terms of a pattern, of which a matching event contains at least one. */
 type Alternatives = readonly (string | undefined)[];
 
+/** Which terms are sent although they may miss events. */
+interface InexactTerms {
+  readonly names: boolean;
+  readonly failedWord: boolean;
+}
+
+/** Stands for a name, which an event may print in any case. */
+const userNameLabel = 'User Name';
+
+/** Every login has a name, so that criterion is used only if there is no other. */
+function preferRare(criteria: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const rare = criteria.filter((terms) => !terms.includes(`"${userNameLabel}"`));
+  return rare.length > 0 ? rare : criteria;
+}
+
 function isExpressible(terms: Alternatives): terms is readonly string[] {
   return terms.length > 0 && !terms.includes(undefined);
 }
 
 /** The alternatives for each criterion. What is negated gives none, because a term matches too much. */
-function termsOf(terms: readonly Term[] = [], sendsFailedWord = false): readonly Alternatives[] {
+function termsOf(terms: readonly Term[], sent: InexactTerms): readonly Alternatives[] {
   const conditions = terms.flatMap(({ isNot, wanted }) => (isNot ? [] : [wanted]));
   const first = <Value>(
     valuesOf: (wanted: TermCondition) => readonly Value[] | false,
@@ -89,17 +108,16 @@ function termsOf(terms: readonly Term[] = [], sendsFailedWord = false): readonly
     const names = wanted.values.map(wholeOpcodeName);
     return names.every((name) => name !== undefined) && names;
   });
-  // A name with a wildcard may be printed in any case, so no case-sensitive term finds all its matches.
+  // Names have no case, but patterns do. If a name is sent, then also in lower case, as most are.
   const names = first(
     (wanted) =>
       (wanted.kind === 'user' || wanted.kind === 'by') &&
       !wanted.values.some(hasWildcard) &&
-      wanted.values.map(({ text }) => text),
+      wanted.values.flatMap(({ text }) => (sent.names ? [text, userKey(text)] : userNameLabel)),
   );
   const printed = [
     opcodes,
-    // Names have no case, but patterns do. So a name is also sent in lower case, as most are.
-    [...new Set(names.flatMap((name) => [name, userKey(name)]))],
+    [...new Set(names)],
     // No event prints a label.
     first((wanted) => wanted.kind === 'key' && !wanted.labels && wanted.numbers).map(String),
     first((wanted) => wanted.kind === 'session' && wanted.numbers).map((one) => formatHex(one)),
@@ -109,25 +127,25 @@ function termsOf(terms: readonly Term[] = [], sendsFailedWord = false): readonly
     ),
   ];
   const outcomes = first((wanted) => wanted.kind === 'is' && wanted.outcomes);
-  const hasFailedWord = sendsFailedWord && conditions.some(isFailedWord);
+  const hasFailedWord = sent.failedWord && conditions.some(isFailedWord);
   return [
     failureTerms(hasFailedWord ? ['failure'] : outcomes, opcodes),
     ...printed.map((values) => values.map(patternTerm)),
-    ...conditions.filter(isGroup).flatMap((group) => termsOfGroup(group, sendsFailedWord)),
+    ...conditions.filter(isGroup).flatMap((group) => termsOfGroup(group, sent)),
   ];
 }
 
 /** An OR can be sent only if each of its sides can. */
 function termsOfGroup(
   { kind, terms }: GroupCondition,
-  sendsFailedWord: boolean,
+  sent: InexactTerms,
 ): readonly Alternatives[] {
-  if (kind === 'all') return termsOf(terms, sendsFailedWord);
+  if (kind === 'all') return termsOf(terms, sent);
   const sides = terms.map((term) => {
-    const criteria = termsOf([term], sendsFailedWord).filter(isExpressible);
+    const criteria = preferRare(termsOf([term], sent).filter(isExpressible));
     // The longest term is likely the rarest.
     const length = (one: readonly string[]): number => one.join('').length / one.length;
-    return criteria.sort((one, other) => length(other) - length(one))[0] ?? [undefined];
+    return criteria.toSorted((one, other) => length(other) - length(one))[0] ?? [undefined];
   });
   return [[...new Set(sides.flat())]];
 }

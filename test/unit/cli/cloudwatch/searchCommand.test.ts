@@ -218,9 +218,18 @@ describe('the search command', () => {
     }
   });
 
-  it('lets CloudWatch select a user’s logins, which name their sender', async () => {
+  it('offers by: in its help, and tail does not', () => {
+    const offers = ['search', 'tail'].map((command) => {
+      const help = parseCommandLine([command, '--help'], cliCommands);
+      assert.ok(help.kind === 'help');
+      return /user:,\s+by:/.test(help.text);
+    });
+    assert.deepEqual(offers, [true, false]);
+  });
+
+  it('lets CloudWatch select the logins, which name their sender', async () => {
     const { stderr } = await search('--where', 'by:app opcode:CN_LOGIN');
-    assert.match(stderr, /CloudWatch sends the events with "CN_LOGIN" "app"/);
+    assert.match(stderr, /CloudWatch sends the events with "CN_LOGIN";/);
   });
 
   it('says how to look further back if a user has no events in the last day', async () => {

@@ -31,12 +31,17 @@ describe('the pattern of a search', () => {
       '"HSM Error" "CN_LOGIN"',
     ],
     [{ filter: filterToSearch({ outcomes: ['success'] }) }, ''],
-    [{ filter: filterToSearch({ users: ['bob'], keys: [131_079n] }) }, '"bob" "131079"'],
+    [{ filter: filterToSearch({ users: ['bob'], keys: [131_079n] }) }, '"131079"'],
     [{ filter: filterToSearch({ users: ['bob', 'eve'], opcodes: ['CN_LOGIN'] }) }, '"CN_LOGIN"'],
-    [{ filter: filterToSearch({ users: ['LEDGER'] }) }, '?"LEDGER" ?"ledger"'],
+    // An event may print a name in any case.
+    [{ filter: filterToSearch({ users: ['LEDGER'] }) }, '"User Name"'],
+    [{ where: toSearch('user:bob is:failed') }, '?"HSM Error" ?"response"'],
+    [{ where: toSearch('user:bob OR key:7') }, '?"User Name" ?"7"'],
+    [{ where: toSearch('user:LEDGER'), mayMissEvents: true }, '?"LEDGER" ?"ledger"'],
+    [{ where: toSearch('user:eve opcode:login'), mayMissEvents: true }, '"CN_LOGIN"'],
     // CloudWatch might misread this name, so it is filtered locally.
-    [{ filter: filterToSearch({ users: ['a"b'] }) }, ''],
-    [{ filter: filterToSearch({ users: ['bob', 'a\\b'] }) }, ''],
+    [{ filter: filterToSearch({ users: ['a"b'] }), mayMissEvents: true }, ''],
+    [{ filter: filterToSearch({ users: ['bob', 'a\\b'] }), mayMissEvents: true }, ''],
     [{ filter: filterToSearch({ categories: ['login'] }) }, ''],
     [{ filter: filterToSearch({ sessions: [0x7014006n] }) }, '"0x7014006"'],
     [
@@ -44,11 +49,11 @@ describe('the pattern of a search', () => {
       '"CN_LOGIN" "0xc008002"',
     ],
     [{ filter: filterToSearch({ connections: [0x1c05n] }) }, ''],
-    [{ where: toSearch('who:bob outcome:failed opcode:login') }, '"HSM Error" "CN_LOGIN" "bob"'],
+    [{ where: toSearch('who:bob outcome:failed opcode:login') }, '"HSM Error" "CN_LOGIN"'],
     // "led" would miss Ledger.
     [{ where: toSearch('user:bob,led* opcode:*wrap*') }, ''],
-    [{ where: toSearch('user:led* who:bob') }, '"bob"'],
-    [{ filter: filterToSearch({ users: ['led*'] }) }, '"led*"'],
+    [{ where: toSearch('user:led* who:bob') }, '"User Name"'],
+    [{ filter: filterToSearch({ users: ['led*'] }), mayMissEvents: true }, '"led*"'],
     [{ text: 'exist' }, '"exist"'],
     [{ filter: filterToSearch({ opcodes: ['CN_LOGIN'] }), pattern: '{ $.a = 1 }' }, '{ $.a = 1 }'],
   ];
