@@ -3,10 +3,23 @@ import type { Vocabulary } from '../../log/scan/vocabulary';
 import type { EventTable } from '../../log/table/eventTable';
 import { fragmentTest, userTest, wordValue } from '../../log/search/valueMatching';
 import type { TextTest } from '../../log/text/wildcard';
+import type { SearchedLog } from '../../log/search/termPredicates';
+import type { EventBatch } from './eventBatch';
 
 /** Whether a search might match a user name, as any plain word can. */
 export function asksForNames(search: Search): boolean {
   return usesField(search, 'user', 'by', 'word');
+}
+
+/** @param asksWho whether the sender can affect the result */
+export function searchedLogOf(batch: EventBatch, asksWho: boolean): SearchedLog {
+  const { table, context, who } = batch;
+  return {
+    table,
+    name: context.stream,
+    textOf: (row) => batch.eventText(row),
+    ...(asksWho && who && { by: (row) => who(row).name }),
+  };
 }
 
 /** One test for each term that can match a user name. */

@@ -1,142 +1,125 @@
-/** Asks CloudWatch who was logged in when a period began, on the connections that the period uses. */
-import * as l10n from '@vscode/l10n';
+/** Asks CloudWatch who was logged in when a period began, on the connections whose commands a search could find. */
 import { bootId } from '../../cluster/record/replay/bootEvents';
 import { EventReader } from '../../cluster/record/replay/eventReader';
-import { getOrAdd, groupBy } from '../../log/collections/maps';
-import { OutcomeCode } from '../../log/event/outcome';
+import { changesLogin } from '../../cluster/record/replay/senderEvents';
+import { printedUserId } from '../../cluster/record/senders';
+import { getOrAdd } from '../../log/collections/maps';
 import { connectionOfSession } from '../../log/event/sessionHandle';
-import { type ExactNumber, formatHex } from '../../log/text/exactNumber';
-import { systemClock } from '../../sources/clock';
+import { findMatchingRows } from '../../log/search/matchingRows';
+import type { Search } from '../../log/search/search';
+import { withAnySender } from '../../log/search/senderTerms';
+import type { ExactNumber } from '../../log/text/exactNumber';
 import type { RangeRequest } from '../../sources/fetch/orderedFetch';
 import type { UnreadRange } from '../../sources/fetch/rangeFetch';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
-import { HumanError } from '../../sources/humanError';
-import type { StreamName } from '../../sources/model/logGroup';
-import { searchableRange } from '../../sources/search/logSearch';
-import { searchEntries } from '../../sources/search/newestSearch';
-import { indexFetchedEvents } from '../input/fetchedBatch';
+import type { EventBatch } from '../input/eventBatch';
+import { searchedLogOf } from '../input/searchedNames';
+import { type LoginChange, LoginSearch } from './loginSearch';
 
-/** The sessions of a connection differ only in this many hexadecimal digits at the end of their handles. */
-const sessionDigits = 4;
-/** With more searches than this for one boot, each covers more connections. */
-const maxSearches = 16;
-/** About how many events a search reads first. As a rule, the login is among them. */
-const firstEvents = 16;
-
-/** What a period shows of one boot of an HSM. */
+/** What the period shows of one boot of an HSM. */
 interface Boot {
-  readonly stream: StreamName;
-  readonly rebootCounter: bigint | undefined;
-  readonly firstSequence: number;
-  /** For each connection, a session handle that was used before any login, or else undefined. */
-  readonly connections: Map<ExactNumber, ExactNumber | undefined>;
+  readonly logins: LoginSearch;
+  /** The connections on which the search could find an event that precedes any login or logout. */
+  readonly wanted: Set<ExactNumber>;
+  /** Those of them on which such an event prints a user id. */
+  readonly withUserId: Set<ExactNumber>;
+  /** The connections that have any command without a sender's name before a login or logout. */
+  readonly unnamed: Set<ExactNumber>;
+  /** The connections that have had a login or logout so far. */
+  readonly changed: Set<ExactNumber>;
+  readonly hasHistory: boolean;
+  lastSequence: number;
+  hasGap: boolean;
 }
 
-/** The last login or logout on a connection before the period. */
-export interface LoginChange {
-  readonly entry: StreamEvent;
-  /** Undefined for a logout. */
-  readonly user: string | undefined;
-  /** How many events its HSM logged from then until the period. */
-  readonly eventsSince: number;
-}
-
-/** It searches by session handle, because CloudWatch would find a name in only one case, and on every connection. */
 export class EarlierLogins {
-  readonly unread: UnreadRange[] = [];
   private readonly boots = new Map<string, Boot>();
+  private readonly widened: Search;
+  /** Whether the senders of some commands were not looked up, because those cannot match. */
+  hasSkipped = false;
 
-  constructor(private readonly request: RangeRequest) {}
+  constructor(
+    private readonly request: RangeRequest,
+    private readonly search: Search,
+  ) {
+    this.widened = withAnySender(search);
+  }
 
-  /** Notes the connections that events use. Call it with the whole period, in order. */
-  observe(entries: readonly StreamEvent[]): void {
-    for (const [{ stream }, { table, row, facts, sequence, session }] of readEvents(entries)) {
-      const rebootCounter = table.rebootCounter(row);
-      const { connections } = getOrAdd(
-        this.boots,
-        bootId(stream.name, rebootCounter),
-        (): Boot => ({
-          stream,
-          rebootCounter,
-          firstSequence: sequence,
-          connections: new Map(),
-        }),
-      );
-      const begins = facts.command === 'login' || facts.command === 'connect';
-      const isRefused = begins && facts.ended !== OutcomeCode.success;
-      if (session === undefined || facts.isSentByService || isRefused) continue;
+  /**
+   * Notes the connections that events use. Call it with the whole period, in order.
+   * @param batch the same events, indexed
+   */
+  observe(entries: readonly StreamEvent[], batch: EventBatch): void {
+    const { table, part } = batch;
+    const log = searchedLogOf(batch, false);
+    const found = new Set(findMatchingRows(this.search, log));
+    const possible = new Set(findMatchingRows(this.widened, log));
+    const fields = new EventReader();
+    for (let row = 0; row < table.length; row++) {
+      const entry = entries[part.locationOf(row).record ?? 0];
+      if (entry === undefined) continue;
+      fields.moveTo(table, row);
+      const { facts, sequence, session } = fields;
+      const boot = this.bootOf(entry, fields);
+      boot.hasGap ||= sequence > boot.lastSequence + 1;
+      if (sequence > boot.lastSequence) boot.lastSequence = sequence;
+      if (session === undefined || facts.isSentByService) continue;
       const connection = connectionOfSession(session);
-      if (!connections.has(connection)) connections.set(connection, begins ? undefined : session);
+      if (boot.changed.has(connection)) continue;
+      if (changesLogin(facts)) boot.changed.add(connection);
+      if (facts.command === 'login' || facts.command === 'connect') continue;
+      const isNamed = facts.namesSender && fields.user !== undefined;
+      if (!isNamed) boot.unnamed.add(connection);
+      // A match that names its sender is still printed with its login.
+      if (!(isNamed ? found : possible).has(row)) continue;
+      boot.wanted.add(connection);
+      if (!isNamed && printedUserId(fields) !== undefined) boot.withUserId.add(connection);
     }
   }
 
+  private bootOf({ stream }: StreamEvent, { table, row, sequence }: EventReader): Boot {
+    const rebootCounter = table.rebootCounter(row);
+    return getOrAdd(this.boots, bootId(stream.name, rebootCounter), () => ({
+      logins: new LoginSearch(this.request, { stream, rebootCounter, firstSequence: sequence }),
+      wanted: new Set(),
+      withUserId: new Set(),
+      unnamed: new Set(),
+      changed: new Set(),
+      hasHistory: this.request.range.from > 0 && sequence !== 0,
+      lastSequence: sequence,
+      hasGap: false,
+    }));
+  }
+
   async find(): Promise<readonly LoginChange[]> {
-    if (this.request.range.from <= 0) return [];
-    const searches = [...this.boots.values()].flatMap((boot) => {
-      const sessions = [...boot.connections.values()].filter((one) => one !== undefined);
-      if (boot.firstSequence === 0) return [];
-      return Array.from(groupByPrefix(sessions), ([prefix, own]) => this.search(boot, prefix, own));
+    const boots = [...this.boots.values()].filter(({ hasHistory }) => hasHistory);
+    await Promise.all(boots.map(({ logins, wanted }) => logins.find([...wanted])));
+    const needsOthers = boots.some((boot) => this.needsOtherLogins(boot));
+    const searches = boots.map(async ({ logins, wanted, unnamed }) => {
+      const others = [...unnamed].filter((one) => !wanted.has(one));
+      if (needsOthers) await logins.find(others);
+      else this.hasSkipped ||= others.length > 0;
     });
-    return (await Promise.all(searches)).flat();
+    await Promise.all(searches);
+    return boots.flatMap(({ logins }) => [...logins.changes.values()]);
   }
 
-  /** Searches backwards, until each connection has a login or logout, or an earlier boot appears. */
-  private async search(
-    { stream, rebootCounter = 0n, firstSequence }: Boot,
-    prefix: string,
-    sessions: readonly ExactNumber[],
-  ): Promise<readonly LoginChange[]> {
-    const { source, range, signal, onRetry } = this.request;
-    const wanted = new Set(sessions.map(connectionOfSession));
-    const found: LoginChange[] = [];
-    const select = (entries: readonly StreamEvent[]): readonly StreamEvent[] => {
-      for (const [entry, fields] of readEvents(entries.toReversed())) {
-        const { table, row, facts, sequence, session } = fields;
-        if ((table.rebootCounter(row) ?? rebootCounter) < rebootCounter) wanted.clear();
-        const isChange = ['login', 'logout', 'finalize'].includes(facts.command);
-        if (!isChange || facts.ended !== OutcomeCode.success || session === undefined) continue;
-        if (!wanted.delete(connectionOfSession(session))) continue;
-        const user = facts.command === 'login' ? fields.user : undefined;
-        found.push({ entry, user, eventsSince: firstSequence - sequence });
-      }
-      return wanted.size === 0 ? entries : [];
-    };
-    const { unread, failure, isCapped } = await searchEntries(
-      source,
-      {
-        cluster: stream.cluster,
-        streams: [stream.name],
-        query: { pattern: `"${prefix}" "User Name"` },
-        range: searchableRange({ from: 0, to: range.from }),
-      },
-      { clock: systemClock, random: Math.random, signal, ...(onRetry && { onRetry }) },
-      { count: firstEvents, select, countOf: () => firstEvents },
+  /** Only an HSM with a login can show that another's gap hides none. And any login of a user shows whose an id is. */
+  private needsOtherLogins({ logins, wanted, withUserId, hasGap }: Boot): boolean {
+    const needsWitness = hasGap && wanted.size > 0 && this.request.streams.length > 1;
+    return needsWitness || [...withUserId].some((one) => !logins.changes.has(one));
+  }
+
+  /** What CloudWatch failed to search. */
+  get unread(): readonly UnreadRange[] {
+    return [...this.boots.values()].flatMap(({ logins }) => logins.unread ?? []);
+  }
+
+  /** Whether the search for a login that matters has reached a limit. */
+  get hasGivenUp(): boolean {
+    return [...this.boots.values()].some(
+      ({ logins, wanted }) =>
+        logins.unread === undefined && [...logins.givenUp].some((one) => wanted.has(one)),
     );
-    const reason = isCapped
-      ? new HumanError(l10n.t('It has too many logins to search. Choose an earlier start.'))
-      : failure;
-    this.unread.push(...unread.map((part) => ({ stream, range: part, reason })));
-    return found;
-  }
-}
-
-/** Groups session handles by a start that all sessions of their connection share. */
-function groupByPrefix(
-  sessions: readonly ExactNumber[],
-): ReadonlyMap<string, readonly ExactNumber[]> {
-  for (let digits = sessionDigits; ; digits++) {
-    const groups = groupBy(sessions, (one) => `0x${formatHex(one).slice(2, -digits)}`);
-    if (groups.size <= maxSearches) return groups;
-  }
-}
-
-/** Yields each audit event with its entry. The reader is valid until the next one. */
-function* readEvents(entries: readonly StreamEvent[]): Generator<[StreamEvent, EventReader]> {
-  const { table, part } = indexFetchedEvents(entries);
-  const fields = new EventReader();
-  for (let row = 0; row < table.length; row++) {
-    const entry = entries[part.locationOf(row).record ?? 0];
-    fields.moveTo(table, row);
-    if (entry !== undefined) yield [entry, fields];
   }
 }

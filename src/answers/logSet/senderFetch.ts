@@ -1,7 +1,8 @@
 /** Fetches a period with the sender of each event, for a search by sender. CloudWatch cannot select those events. */
 import { deserialize, serialize } from 'node:v8';
+import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../log/collections/maps';
-import type { TextTest } from '../../log/text/wildcard';
+import type { Search } from '../../log/search/search';
 import { secondMs, type MsRange } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import {
@@ -15,8 +16,11 @@ import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import { ScratchFile } from '../../sources/files/scratchFile';
 import { compareEvents } from '../../sources/model/storedEvents';
 import { indexFetchedEvents } from '../input/fetchedBatch';
-import { EarlierLogins, type LoginChange } from './earlierLogins';
+import { buildNameTests, searchedLogOf } from '../input/searchedNames';
+import { EarlierLogins } from './earlierLogins';
+import type { LoginChange } from './loginSearch';
 import type { SenderAttribution } from './senderAttribution';
+import { UnknownSenders } from './unknownSenders';
 
 /** Up to this many events between a login and the period are read, to see whether some are missing. They fit in a page. */
 const maxEventsSince = 1000;
@@ -27,18 +31,40 @@ const copyMarginMs = 2 * secondMs;
 const logs = { logins: 0, beforePeriod: 1, period: 2 } as const;
 
 export interface SenderRequest extends RangeRequest {
-  /** They match the users that the search asks about. */
-  readonly nameTests: readonly TextTest[];
+  /** It decides whose logins are looked up. The caller applies it to the events. */
+  readonly search: Search;
   readonly createAttribution: (names: readonly string[]) => SenderAttribution;
 }
 
 /** Like `OrderedFetch`, but it reads the whole range first, because later events can reveal who sent earlier ones. */
 export class SenderFetch {
   unread: readonly UnreadRange[] = [];
+  /** Whether the search for a login was given up, so that matches may be missing. */
+  hasGivenUp = false;
+  /** Whether some events that cannot match were left without their sender. */
+  hasSkipped = false;
+  readonly unknown: UnknownSenders;
   /** Whether a searched user's login is so old that the events since then were not read. */
-  hasOldLogin = false;
+  private hasOldLogin = false;
 
-  constructor(private readonly request: SenderRequest) {}
+  constructor(private readonly request: SenderRequest) {
+    this.unknown = new UnknownSenders(request.search);
+  }
+
+  /** What is doubtful about the senders of the events so far. */
+  get notes(): readonly string[] {
+    const givenUp = l10n.t(
+      'Some senders are unknown, because the search for a connection’s login reached its limit. “cloudhsm-logs decode” reads the whole log.',
+    );
+    const unchecked = l10n.t(
+      'A user’s login is much older than the events that were read. The events in between were not checked for a gap, which could hide another login. “cloudhsm-logs decode” checks that.',
+    );
+    return [
+      ...this.unknown.notes,
+      ...(this.hasGivenUp ? [givenUp] : []),
+      ...(this.hasOldLogin ? [unchecked] : []),
+    ];
+  }
 
   async *events(): AsyncGenerator<readonly AttributedEvent[], void, undefined> {
     const { range, last } = this.request;
@@ -54,19 +80,20 @@ export class SenderFetch {
 
   private async *read(range: MsRange): AsyncGenerator<readonly AttributedEvent[], void, undefined> {
     const who = this.request.createAttribution(Object.keys(logs));
-    const earlier = new EarlierLogins({ ...this.request, range });
+    const earlier = new EarlierLogins({ ...this.request, range }, this.request.search);
     const held = new ScratchFile();
     const sizes: number[] = [];
     try {
       for await (const entries of this.fetch({ range, last: undefined })) {
-        who.attribute(logs.period, indexFetchedEvents(entries));
-        earlier.observe(entries);
+        earlier.observe(entries, who.attribute(logs.period, indexFetchedEvents(entries)));
         const bytes = serialize(entries);
         held.append(bytes);
         sizes.push(bytes.length);
       }
       await this.addHistory(who, await earlier.find(), range.from);
       this.unread = [...earlier.unread, ...this.unread];
+      this.hasGivenUp ||= earlier.hasGivenUp;
+      this.hasSkipped ||= earlier.hasSkipped;
       let offset = 0;
       let firstRow = 0;
       for (const size of sizes) {
@@ -75,6 +102,7 @@ export class SenderFetch {
         const entries = deserialize(bytes) as readonly StreamEvent[];
         const batch = who.attribute(logs.period, indexFetchedEvents(entries), firstRow);
         firstRow += batch.length;
+        this.unknown.observe(searchedLogOf(batch, true));
         const rows = groupBy(
           Array(batch.length).keys(),
           (row) => batch.part.locationOf(row).record,
@@ -95,8 +123,9 @@ export class SenderFetch {
     changes: readonly LoginChange[],
     toMs: number,
   ): Promise<void> {
+    const nameTests = buildNameTests(this.request.search);
     const searched = changes.filter(
-      ({ user }) => user !== undefined && this.request.nameTests.some((isMatch) => isMatch(user)),
+      ({ user }) => user !== undefined && nameTests.some((isMatch) => isMatch(user)),
     );
     const [first] = searched
       .filter(({ eventsSince }) => eventsSince <= maxEventsSince)

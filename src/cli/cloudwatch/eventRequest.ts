@@ -68,15 +68,18 @@ export interface CommandResult {
   /** Whether everything requested could be read. */
   readonly isWhole: boolean;
   readonly hasMatch: boolean;
+  /** Whether some events were read, but could not be tested. */
+  readonly mayLackMatches?: boolean;
 }
 
 /** @returns the exit code */
-function finish(args: CommandArgs, io: Io, { isWhole, hasMatch }: CommandResult): number {
+function finish(args: CommandArgs, io: Io, result: CommandResult): number {
+  const { isWhole, hasMatch, mayLackMatches = false } = result;
   if (!isWhole) io.markIncomplete?.();
   const advice = isWhole || hasMatch || 'query' in args.values ? undefined : suggestDecode(args);
   if (advice !== undefined) io.complain(`cloudhsm-logs: ${advice}\n`);
   if (args.values['exit-code'] !== true) return isWhole ? exitCodes.done : exitCodes.found;
-  return matchExitCode(hasMatch, isWhole);
+  return matchExitCode(hasMatch, isWhole && !mayLackMatches);
 }
 
 /**

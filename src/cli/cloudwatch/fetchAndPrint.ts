@@ -1,6 +1,5 @@
 import * as l10n from '@vscode/l10n';
 import { bufferUntilRecognised } from '../../answers/input/clientLineSplitter';
-import { buildNameTests } from '../../answers/input/searchedNames';
 import { SenderFetch } from '../../answers/logSet/senderFetch';
 import { systemClock } from '../../sources/clock';
 import { unreadMessages } from '../../sources/fetch/fetchMessages';
@@ -56,14 +55,14 @@ export async function fetchAndPrint(
     onProgress: ({ events, pages, pagesLeft }) =>
       progress.update(events, pagesLeft === undefined ? undefined : pages / (pages + pagesLeft)),
   };
-  const fetched =
-    bySender === undefined
-      ? new OrderedFetch(fetching)
-      : new SenderFetch({
-          ...fetching,
-          nameTests: buildNameTests(bySender),
-          createAttribution: (names) => printer.createAttribution(names),
-        });
+  const senders =
+    bySender &&
+    new SenderFetch({
+      ...fetching,
+      search: bySender,
+      createAttribution: (names) => printer.createAttribution(names),
+    });
+  const fetched = senders ?? new OrderedFetch(fetching);
   let firstMs = Infinity;
   await progress.during(async () => {
     for await (const events of bufferUntilRecognised(fetched.events())) {
@@ -78,25 +77,27 @@ export async function fetchAndPrint(
   const { unread } = fetched;
   await printer.end();
   const hasStopped = printer.isFull || printer.count >= (tailCount(args) ?? Infinity);
-  const isWhole = unread.length === 0 && !hasStopped;
-  const doubts = diagnosis?.conclude(isWhole, io) ?? '';
+  const mayLackMatches = senders?.hasGivenUp === true;
+  const isWhole = unread.length === 0 && !hasStopped && !mayLackMatches;
+  const doubts = diagnosis?.conclude(isWhole, senders?.hasSkipped === true, io) ?? '';
   if (doubts !== '') printNote(io, doubts);
   const isSearch = (query.where ?? query.filter) !== undefined;
-  if (printer.count === 0 && unread.length === 0 && !(isWhole && doubts !== '')) {
+  if (
+    printer.count === 0 &&
+    unread.length === 0 &&
+    !mayLackMatches &&
+    !(isWhole && doubts !== '')
+  ) {
     const isPart = (args.values.since ?? args.values.until) !== undefined;
     printNote(io, describeNoEvents(isSearch, isPart));
     // An empty result for a period or search is valid, so it must replace an earlier output file.
     if (!isPart && !isSearch) io.markNothingRead?.();
   }
-  if (printer.count === 0 && lookbackMs < Infinity && args.values.since === undefined)
+  const isDefaultPeriod = lookbackMs < Infinity && args.values.since === undefined;
+  // An earlier start would not name a sender that is unknown now.
+  if (printer.count === 0 && isDefaultPeriod && (senders?.unknown.notes ?? []).length === 0)
     printNote(io, l10n.t('--since searches further back.'));
-  if (fetched instanceof SenderFetch && fetched.hasOldLogin)
-    printNote(
-      io,
-      l10n.t(
-        'A user’s login is much older than the events that were read. The events in between were not checked for a gap, which could hide another login. “cloudhsm-logs decode” checks that.',
-      ),
-    );
+  printNote(io, ...(senders?.notes ?? []));
   if (unread.length === 0) {
     const isPartial = last !== undefined || range.from > allTime.from || range.to < allTime.to;
     const request = { source, cluster, streams, range, firstMs, isPartial, signal };
@@ -105,7 +106,7 @@ export async function fetchAndPrint(
   printNote(io, ...clockSkewNotes(args, source, lookbackMs), ...unreadMessages(unread));
   const covering = bySender && suggestCoveringSearch(args, range, now);
   if (covering !== undefined) io.complain(`cloudhsm-logs: ${covering}\n`);
-  return { isWhole: unread.length === 0, hasMatch: printer.count > 0 };
+  return { isWhole: unread.length === 0, hasMatch: printer.count > 0, mayLackMatches };
 }
 
 function describeNoEvents(isSearch: boolean, isPart: boolean): string {

@@ -36,11 +36,13 @@ export class FetchDiagnosis {
 
   /**
    * @param isWhole whether the whole time range was read
+   * @param lacksSenders whether some senders were not looked up, so that a user may only seem to have no events
    * @returns empty if there is nothing to say
    */
-  conclude(isWhole: boolean, io: Pick<Io, 'status'>): string {
+  conclude(isWhole: boolean, lacksSenders: boolean, io: Pick<Io, 'status'>): string {
     const { diagnoser, tally } = this;
-    const tested = isWhole ? 'fetched' : 'too little';
+    const tested =
+      isWhole && !(lacksSenders && diagnoser.hasUnmatchedSender) ? 'fetched' : 'too little';
     const context: DiagnosisContext = { tested, content: 'events', isScript: isScript(io) };
     const proposals = diagnoser.propose(() => tally.values, context);
     return formatWhereDiagnosis(diagnoser.conclude(proposals, undefined, context));

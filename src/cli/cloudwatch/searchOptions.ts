@@ -2,7 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../log/event/category';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { allTimes } from '../../log/search/searchTimes';
-import { type Search, searchesForUser, usesField } from '../../log/search/search';
+import { noSearch, type Search, searchesForUser, termOf } from '../../log/search/search';
+import { dependsOnSenders } from '../../log/search/senderTerms';
 import { findsOnlyLogins } from '../../log/cloudwatchSearch/searchCommands';
 import {
   maxFilterPatternLength,
@@ -124,12 +125,12 @@ export function buildSearchQuery(args: CommandArgs): SearchQuery {
 }
 
 /** The terms of the options and of `--where`, if the result depends on who sent a command. A login names its sender itself. */
-export function findSenderSearch({
-  filter,
-  where,
-}: SearchQuery): Pick<Search, 'terms'> | undefined {
-  const terms = [...(filter?.terms ?? []), ...(where?.terms ?? [])];
-  return usesField({ terms }, 'by', 'user') && !findsOnlyLogins(terms) ? { terms } : undefined;
+export function findSenderSearch({ filter, where, text }: SearchQuery): Search | undefined {
+  const texts = text ? [termOf({ kind: 'text', text })] : [];
+  const terms = [...(filter?.terms ?? []), ...(where?.terms ?? []), ...texts];
+  return dependsOnSenders({ terms }) && !findsOnlyLogins(terms)
+    ? { ...noSearch, terms }
+    : undefined;
 }
 
 /**

@@ -5,6 +5,8 @@ import {
   type CountField,
   countPeriods,
 } from '../../answers/questions/count';
+import { describeUnknownSenders } from '../../answers/logSet/unknownSenders';
+import { atOnce } from '../../log/collections/slices';
 import { quoted } from '../../log/text/printable';
 import { type CliCommand, type CommandArgs, stringValue } from '../command';
 import { formatOption } from '../options/inputOptions';
@@ -100,6 +102,7 @@ export const countCommand: CliCommand = {
       if (search !== undefined && problems.events > 0) diagnoseWhere(set, where, io);
       else if (rows.length === 0 && problems.events > 0)
         printNote(io, withLogEnd(l10n.t('No event matches.'), time, set.times.lastUsecs));
+      if (where !== undefined) printNote(io, ...atOnce(describeUnknownSenders(set, where)));
     } catch (error) {
       problems.reportChangedFile(error);
     }

@@ -6,9 +6,10 @@ import type { CommandArgs } from '../command';
 import type { Batch, EventBatch } from '../../answers/input/eventBatch';
 import type { LogFile } from '../../answers/input/logFile';
 import { BatchTimes } from '../../answers/input/batchTimes';
-import type { Io } from '../io';
+import { type Io, printNote } from '../io';
+import { UnknownSenders } from '../../answers/logSet/unknownSenders';
 import { type ReplayedFile, withSenders } from '../../answers/logSet/senderAttribution';
-import { asksForNames, SearchedNames } from '../../answers/input/searchedNames';
+import { asksForNames, searchedLogOf, SearchedNames } from '../../answers/input/searchedNames';
 import { resolveSearch, parseWhere, isScript, printDiagnosis } from '../options/whereOption';
 import { statusRunner } from '../terminal/progress';
 import type { NamedFiles } from './listings';
@@ -31,6 +32,7 @@ export class SearchedFiles {
   private readonly unfinished: Set<LogFile>;
   private readonly times = new BatchTimes();
   private readonly diagnosis: BatchDiagnosis<ReplayedFile>;
+  private readonly unknown: UnknownSenders;
 
   private constructor(
     private readonly search: Search,
@@ -41,6 +43,7 @@ export class SearchedFiles {
     private readonly showsWho: boolean,
   ) {
     this.unfinished = new Set(files);
+    this.unknown = new UnknownSenders(search);
     this.diagnosis = new BatchDiagnosis(search, files, named, (asked, batch, file, first) => {
       if (batch.client !== undefined) return { count: batch.select(asked).length };
       const log = replayedLog(asked, batch, file, first, true);
@@ -103,6 +106,7 @@ export class SearchedFiles {
   private select(batch: Batch, file: ReplayedFile, first: number): Batch {
     const { search } = this;
     if (batch.client !== undefined) return batch.select(search);
+    this.unknown.observe(replayedLog(search, batch, file, first, true));
     const log = replayedLog(search, batch, file, first, this.names.areIn(batch.table));
     const rows = findMatchingRows(search, log);
     return (this.showsWho ? batch : batch.withWho(undefined)).select(rows);
@@ -116,7 +120,7 @@ export class SearchedFiles {
 
   /** Filters events that may still change, without counting them. */
   preview(batch: EventBatch): EventBatch {
-    return batch.select(findMatchingRows(this.search, searchedLog(batch, true)));
+    return batch.select(findMatchingRows(this.search, searchedLogOf(batch, true)));
   }
 
   /** Says what is doubtful about the search. Call it once the files have been read. */
@@ -126,6 +130,7 @@ export class SearchedFiles {
     if (events + clientLines === 0) return;
     const diagnosis = await this.diagnosis.conclude(this.unfinished.size === 0, isScript(io));
     printDiagnosis(diagnosis, search, this.hasFound ? Infinity : times.lastUsecs, io);
+    printNote(io, ...this.unknown.notes);
   }
 }
 
@@ -137,7 +142,7 @@ function replayedLog(
   first: number,
   asksWho: boolean,
 ): SearchedLog {
-  const log = searchedLog(batch, asksWho);
+  const log = searchedLogOf(batch, asksWho);
   if (!asksForGuess(search)) return log;
   return { ...log, hsmOf: (row) => file.hsmOf?.(first + row), formerNames: file.formerNames?.() };
 }
@@ -147,17 +152,6 @@ function asksForGuess({ terms }: Search): boolean {
   return leavesOf(terms).some(
     ({ wanted }) => wanted.kind === 'hsm' && wanted.values.some(mayBeGuessedName),
   );
-}
-
-/** @param asksWho whether the sender can affect the result */
-function searchedLog(batch: EventBatch, asksWho: boolean): SearchedLog {
-  const { table, context, who } = batch;
-  return {
-    table,
-    name: context.stream,
-    textOf: (row) => batch.eventText(row),
-    ...(asksWho && who && { by: (row) => who(row).name }),
-  };
 }
 
 /**

@@ -14,6 +14,7 @@ import { formatIsoRange, toMsRange } from '../../sources/model/timeRange';
 import type { ToolAnswer } from './pages';
 import type { LogSnapshot, ServedLogs } from './servedLogs';
 import { withLogEnd, formatDiagnosis } from '../../log/search/noMatchExplainer';
+import { describeUnknownSenders } from '../../answers/logSet/unknownSenders';
 import { diagnoseLogs } from '../../answers/questions/diagnosis';
 import { diagnoseWithoutEvents } from '../../log/search/searchDiagnosis';
 import { explainHiddenNames, hasStandIn } from '../../log/table/hiddenNames';
@@ -69,9 +70,14 @@ export function askLogs(
     const sentence = diagnosis ? formatDiagnosis(diagnosis, quote) : '';
     const why =
       search && sentence !== '' ? [withLogEnd(sentence, search.time, set.times.lastUsecs)] : [];
+    const unknown = search ? atOnce(describeUnknownSenders(set, search)) : [];
     const { lists, notes = [] } = await find({ ...snapshot, search });
     const { covers, notes: onInput } = atOnce(coverageOf(snapshot));
-    return { covers, lists, notes: distinct([why, search?.notes ?? [], notes, onInput].flat()) };
+    return {
+      covers,
+      lists,
+      notes: distinct([why, unknown, search?.notes ?? [], notes, onInput].flat()),
+    };
   });
 }
 

@@ -17,6 +17,7 @@ import {
 } from './searchProposals';
 import { allTimes, clockOfNow } from './searchTimes';
 import type { KnownValue } from './suggestions';
+import { dependsOnSenders } from './senderTerms';
 import { fragmentTest, outcomeNamed } from './valueMatching';
 
 export interface Matches {
@@ -88,6 +89,11 @@ export class SearchDiagnoser {
   /** Whether there may still be something to say. Once false, it stays so. */
   get hasDoubts(): boolean {
     return this.isSuspect || findOutcomeWords(this.parts).length > 0;
+  }
+
+  /** Whether a term that can match a sender has matched nothing so far. */
+  get hasUnmatchedSender(): boolean {
+    return this.unmatched.some(({ alone }) => dependsOnSenders(alone));
   }
 
   private get isSuspect(): boolean {

@@ -1,6 +1,7 @@
 import { OutcomeCode } from '../../../log/event/outcome';
 import { sessionInConnection } from '../../../log/event/sessionHandle';
 import type { ExactNumber } from '../../../log/text/exactNumber';
+import type { CommandFacts } from '../commands';
 import { findSender, printedUserId } from '../senders';
 import type { ReplayCommand } from '../../../log/reference/opcode';
 import type { Connection } from '../tables/connections';
@@ -22,6 +23,14 @@ const sentToAll: ReadonlySet<ReplayCommand> = new Set([
   'change-key',
 ]);
 
+/** Whether a command begins or ends the login of its connection. */
+export function changesLogin({ command, ended }: CommandFacts): boolean {
+  return (
+    ended === OutcomeCode.success &&
+    (command === 'login' || command === 'logout' || command === 'finalize' || command === 'connect')
+  );
+}
+
 /** Tracks what identifies senders: user ids, logins, and copies of a command on other HSMs. */
 export class SenderEvents {
   /** Following sessions takes time, and only a CN_CLOSE_SESSION needs it. */
@@ -37,18 +46,14 @@ export class SenderEvents {
     if (facts.ended !== OutcomeCode.success || facts.isSentByService) return;
     if (facts.namesId) this.learnId(event);
     if (command === 'create-user' || command === 'delete-user') this.onUser(event);
-    const changesLogin =
-      command === 'login' ||
-      command === 'logout' ||
-      command === 'finalize' ||
-      command === 'connect';
-    if (!changesLogin && !facts.isExecutedOnce && !this.followsSessions) return;
+    const isChange = changesLogin(facts);
+    if (!isChange && !facts.isExecutedOnce && !this.followsSessions) return;
     const connection = this.tables.connectionOf(event);
     if (connection === undefined) return;
-    const user = changesLogin ? event.fields.user : undefined;
+    const user = isChange ? event.fields.user : undefined;
     const isNumbered = !Number.isNaN(event.fields.sequence);
     this.tables.layout.read(command, user, connection, event.timeUsecs, isNumbered);
-    if (changesLogin) this.onConnection(event, connection);
+    if (isChange) this.onConnection(event, connection);
     else if (facts.isExecutedOnce) connection.workingLogin = connection.last;
     if (this.followsSessions) this.onSession(event, connection);
   }

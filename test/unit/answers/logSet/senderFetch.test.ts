@@ -14,7 +14,11 @@ describe('a search by sender in CloudWatch', () => {
   const { run, seed } = useGroupEndpoint(logGroup, (one) => (endpoint = one));
 
   function seedScript(...lines: readonly string[]): void {
-    for (const [name, text] of scriptedTexts(lines)) {
+    seedFrom(scriptStartUsecs, lines);
+  }
+
+  function seedFrom(startUsecs: number, lines: readonly string[]): void {
+    for (const [name, text] of scriptedTexts(lines, startUsecs)) {
       const events = text.split(/(?<=\n)\n/).filter((one) => one !== '');
       const timeMs = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
       endpoint.store.seed(
@@ -52,6 +56,9 @@ describe('a search by sender in CloudWatch', () => {
     ['user:ALI*', 3],
     ['-by:alice', 2],
     ['by:bob OR key:9', 2],
+    ['alice', 3],
+    ['opcode:CN_WRAP_KEY -ALI', 1],
+    ['admin', 1],
   ] as const) {
     it(`finds what decode finds for ${where}, although the logins precede the period`, async () => {
       seedScript(
@@ -144,8 +151,105 @@ describe('a search by sender in CloudWatch', () => {
       ...connections.flatMap((one) => exports(one, 9000 + one, 1)),
     );
     assert.equal(await compareWithDecode('fetch', '--where', 'by:alice', ...period), 60);
-    const searches = endpoint.requests.filter(({ operation }) => operation === 'FilterLogEvents');
-    assert.ok(searches.length < 16, String(searches.length));
+    assert.ok(searches().length < 16, String(searches().length));
+  });
+
+  /** A function that logs in and disconnects twice a second. */
+  const visits = (connection: number, first: number, count: number): string[] =>
+    Array.from({ length: count }, (_, at) => [
+      `${first + at / 2} a ${connection}.1 LOGIN resize`,
+      `${first + at / 2 + 0.1} a ${connection}.1 APP_FINALIZE resize`,
+    ]).flat();
+
+  const searches = (): readonly { filterPattern?: string; limit?: number }[] =>
+    endpoint.requests.flatMap(({ operation, input }) =>
+      operation === 'FilterLogEvents' ? [input as object] : [],
+    );
+
+  for (const [year, startUsecs] of [
+    [2026, scriptStartUsecs],
+    // CloudWatch searches these years only oldest first.
+    [2022, Date.UTC(2022, 2, 2) * 1000],
+  ] as const) {
+    it(`reads little of a busy neighbour in ${year}, and finds the last login in any session @slow`, async () => {
+      seedFrom(startUsecs, [
+        ...['0 a 1.1 LOGIN alice', '1 a 1.9029 LOGIN mallory', ...visits(2, 2, 1500)],
+        '9001 a 1.1 WRAP_KEY 8',
+      ]);
+      const since = ['--since', toIso(startUsecs + 9000e6)];
+      assert.equal(await compareWithDecode('search', '--where', 'by:mallory', ...since), 1);
+      const shared = searches().filter((one) => one.filterPattern?.startsWith('"0xa00"'));
+      assert.ok(shared.reduce((sum, { limit = Infinity }) => sum + limit, 0) < 500);
+    });
+  }
+
+  it('finds a login behind any number of refused ones @slow', async () => {
+    const refused = Array.from({ length: 11_000 }, (_, at) => `${1 + at / 2} a 1.1 LOGIN x !163`);
+    seedScript('0 a 1.1 LOGIN alice', ...refused, '9001 a 1.1 WRAP_KEY 8');
+    assert.equal((await find('search', '--where', 'by:alice', ...period)).rows.length, 1);
+  });
+
+  it('gives up on one connection, and does not answer that nothing matches @slow', async () => {
+    const work = Array.from({ length: 13_000 }, (_, at) => `${2 + at / 2} a 1.1 CHANGE_PSWD x`);
+    seedScript(
+      ...['0 a 1.1 LOGIN admin', '1 a 2.1 LOGIN bob', ...work],
+      ...['9001 a 1.1 DELETE_USER x', '9002 a 2.1 WRAP_KEY 8'],
+    );
+    const admin = await find('search', '--where', 'by:admin', '--exit-code', ...period);
+    assert.equal(admin.code, 2);
+    assert.match(admin.stderr, /Some senders are unknown/);
+    assert.doesNotMatch(admin.stderr, /No event matches/);
+    const bob = await find('search', '--where', 'by:bob', ...period);
+    assert.deepEqual([bob.code, bob.rows.length], [0, 1]);
+  });
+
+  it('asks for no login of a connection that cannot match, and does not call its user idle', async () => {
+    seedScript(
+      ...['0 a 1.1 LOGIN alice', '9001 a 1.1 WRAP_KEY 8'],
+      ...['9002 a 9.1 LOGIN bob', '9003 a 9.1 DESTROY_OBJECT 8'],
+    );
+    const where = 'by:alice opcode:CN_DESTROY_OBJECT';
+    const { stderr } = await find('search', '--where', where, ...period);
+    assert.deepEqual(searches(), []);
+    assert.match(stderr, /No event matches\./);
+  });
+
+  it('asks for the logins of an HSM that can vouch for a gap in the period @slow', async () => {
+    seedScript(
+      ...['0 a 1.1 LOGIN alice', '0.1 b 1.1 LOGIN alice', ...exports(1, 1, 1100)],
+      ...['9001 b 1.1 WRAP_KEY 7', '9020 a 1.1 WRAP_KEY 7', '9030 a 1.1 -'],
+      ...['9040 a 1.1 WRAP_KEY 8', '9900 b 1.1 WRAP_KEY 7'],
+    );
+    assert.equal(await compareWithDecode('fetch', '--where', 'by:alice key:8', ...period), 1);
+  });
+
+  for (const [command, ...more] of [
+    ['search'],
+    ['fetch'],
+    ['decode'],
+    ['summary'],
+    ['count', '--by', 'who'],
+  ] as const) {
+    it(`says in ${command} how many events without a known login could match @slow`, async () => {
+      seedScript(
+        ...['0 a 1.1 -', '1 a 2.1 LOGIN bob', '9000 a 3.1 ENCRYPT_SESSION_V2'],
+        ...[...exports(1, 9001, 3), '9005 a 1.1 DESTROY_OBJECT 7', '9006 a 2.1 WRAP_KEY 7'],
+      );
+      const countFor = async (where: string): Promise<string | undefined> => {
+        const { stderr } = await run([command, ...more, `--where=${where}`, ...period]);
+        return /(\d+) events? could match/.exec(stderr)?.[1];
+      };
+      assert.equal(await countFor('by:alice'), '4');
+      assert.equal(await countFor('alice opcode:CN_WRAP_KEY'), '3');
+      assert.equal(await countFor('by:alice OR opcode:CN_WRAP_KEY'), '1');
+      assert.equal(await countFor('-by:alice'), undefined);
+    });
+  }
+
+  it('finds a login whose name is in another case', async () => {
+    seedScript('9001 a 1.1 LOGIN ADMIN !163', '9002 a 1.1 LOGIN admin', '9003 a 2.1 LOGIN bob');
+    const { rows } = await find('search', '--opcode', 'CN_LOGIN', '--user', 'admin', ...period);
+    assert.equal(rows.length, 2);
   });
 
   it('finds the last events of a sender', async () => {

@@ -1,0 +1,25 @@
+import assert from 'node:assert/strict';
+import { dependsOnSenders } from '../../../../src/log/search/senderTerms';
+import { toSearch } from '../../../fixtures/filters';
+
+describe('a plain word', () => {
+  const selectNames = (words: string): string =>
+    words
+      .split(' ')
+      .filter((word) => dependsOnSenders(toSearch(word)))
+      .join(' ');
+
+  it('can be a sender’s name, or a part of one', () => {
+    const words = 'alice ALI tom mark admin crypto_user app app_user backup_job pay*app -bob';
+    assert.equal(selectNames(words), words);
+  });
+
+  it('is no name if it only describes commands', () => {
+    const words = 'deleted delet* password *wrap* Login officer DESTROY_OBJECT quorum export';
+    assert.equal(selectNames(words), '');
+  });
+
+  it('is no name if it is a number, an outcome, an HSM or a constant', () => {
+    assert.equal(selectNames('262152 0x1d failed ok hsm-a4tz CN_NEW_THING RET_NEW_ERROR'), '');
+  });
+});
