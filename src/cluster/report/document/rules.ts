@@ -68,7 +68,7 @@ export function buildNotTestedSection({ verdict, checkpoint }: DocumentFacts): D
     ),
     blocks: [
       ...table(l10n.t('Rule'), untested),
-      ...tableIfAny(l10n.t('Rules with findings, tested only in part'), partly),
+      ...tableIfAny(l10n.t('Rules that were tested only in part'), partly),
       ...tableIfAny(l10n.t('Other rules, which were not applied'), unapplied),
       ...verdict.notes.filter((one) => !onFirstPage.includes(one)).map(note),
       heading(l10n.t('What no audit log of CloudHSM records')),

@@ -85,7 +85,7 @@ describe('a rule that has a finding, although CloudTrail lacks some days @slow',
     assert.match(text, /^Not tested \(\d+\)(?![^]*backup-deleted)[^]*backup-shared/m);
     const [untested, partly] = (await output('md'))
       .split('## Not tested')[1]!
-      .split('| Rules with findings, tested only in part |');
+      .split('| Rules that were tested only in part |');
     assert.doesNotMatch(untested!, /A backup was deleted/);
     assert.match(partly!, /^.*\n.*\n\| A backup was deleted \| The saved CloudTrail/);
   });
