@@ -169,7 +169,7 @@ export function cachedUntilNote(untilMs: number): PageNote {
 
 export function unfetchedSentence(lastReadMs: number): string {
   const time = formatMinute(lastReadMs);
-  return l10n.t('Events that arrived after {0} UTC could not be fetched.', time);
+  return l10n.t('Events that arrived after {0} UTC may be missing, because a fetch failed.', time);
 }
 
 export function failedStreamsSentence(names: readonly string[]): string {

@@ -172,7 +172,7 @@ describe('exporting', () => {
       const [source] = (await exportEvidence()).sources;
       assert.deepEqual([source?.whole, source?.complete], [false, false]);
       for (const text of [source?.missing, questions.at(-1), warnings.at(-1)])
-        assert.match(text ?? '', /^Events that arrived after .* could not be fetched/);
+        assert.match(text ?? '', /^Events that arrived after \d/);
     } finally {
       recover();
     }

@@ -25,7 +25,7 @@ describe('a cluster’s tab whose fetch fails @slow', () => {
   const denied = 'hsm-c2pmvg5lsoa';
   const readAtMs = Math.max(...sample.map(({ events }) => events.at(-1)!.timestamp)) + minuteMs;
   const minute = new Date(readAtMs).toISOString().slice(0, 16).replace('T', ' ');
-  const unfetched = `Events that arrived after ${minute} UTC could not be fetched.`;
+  const unfetched = `Events that arrived after ${minute} UTC may be missing, because a fetch failed.`;
   const expired = new HumanError('Expired.');
   let stored: { readonly name: string; readonly events: readonly StoredEvent[] }[];
   /** Returns the error for a request. One for the list of streams has no name. */
@@ -108,7 +108,7 @@ describe('a cluster’s tab whose fetch fails @slow', () => {
 
   function assertCurrent(): void {
     assert.deepEqual([listMissing(tab.loaded.logs), tab.logs.leftOut], [[], []]);
-    assert.doesNotMatch(tab.notes, /could not/);
+    assert.doesNotMatch(tab.notes, /could not|may be missing/);
   }
 
   /** Switches Live on. `waitFor` resolves at the first published change for which a condition holds. */
