@@ -17,7 +17,7 @@ import { until } from '../../../host/until';
 import { runOnDisk } from '../fakeIo';
 import { ExpiringGroup, hsms } from './expiringGroup';
 
-const [first] = hsms;
+const [first, second] = hsms;
 
 describe('audit --evidence @slow', () => {
   let group: ExpiringGroup;
@@ -113,6 +113,115 @@ describe('audit --evidence @slow', () => {
     const cached = [logGroup, '--no-cloudtrail', '--cache', group.pathOf('cache')];
     await runOnDisk(['audit', ...cached, '--evidence', folder]);
     assert.notEqual(readManifest().sources[0]?.complete, true);
+  });
+
+  for (const [since, complete] of [
+    ['2026-03-22', true],
+    ['2026-03-20', false],
+  ] as const) {
+    it(`counts a lost beginning as ${complete ? 'no gap before' : 'a gap within'} the period`, async () => {
+      group.goTo(30);
+      await runOnDisk([
+        'audit',
+        logGroup,
+        '--no-cloudtrail',
+        '--since',
+        since,
+        '--evidence',
+        folder,
+      ]);
+      const [source] = readManifest().sources;
+      assert.deepEqual(
+        [source?.complete, source?.gaps?.[0]?.count],
+        [complete, complete ? undefined : 40],
+      );
+      assert.equal(read('README.txt').includes('"gaps" can name more'), !complete);
+    });
+  }
+
+  /** Exports the evidence of one file with these events. */
+  async function exportFile(messages: readonly string[]): Promise<void> {
+    writeFileSync(group.pathOf('audit.log'), messages.join('\n'));
+    await runOnDisk(['audit', group.pathOf('audit.log'), '--evidence', folder]);
+  }
+  const listMessages = (hsm: string) => group.streams.get(hsm)!.map(({ message }) => message);
+
+  it('does not call a file complete whose HSMs cannot be told apart', async () => {
+    const others = listMessages(second).map((text) =>
+      text.replace('counter : 0x2', 'counter : 0x1'),
+    );
+    await exportFile(listMessages(first).flatMap((text, at) => [text, others[at]!]));
+    assert.match(read('report.html'), /cannot be told apart/);
+    assert.equal(readManifest().sources[0]?.complete, undefined);
+  });
+
+  for (const [name, isPassword] of [
+    ['Hunt3r!Zx88', true],
+    ['admin', false],
+  ] as const) {
+    it(`${isPassword ? 'warns' : 'does not warn'} of a password if ${name} was refused`, async () => {
+      const messages = listMessages(first);
+      const refused = messages[9]!
+        .replace('signer', name)
+        .replace('0:HSM Return: SUCCESS', "206:HSM Error: This user doesn't exist");
+      await exportFile(messages.with(9, refused));
+      assert.equal(read('README.txt').includes('looks like a password'), isPassword);
+      assert.ok(!read('README.txt').includes(name));
+    });
+  }
+
+  describe('for an auditor who has the checkpoint', () => {
+    const verify = (...args: readonly string[]) =>
+      runOnDisk(['verify', folder, '--against', group.pathOf('checkpoint.json'), ...args]);
+    const plainCommand = /^ {2}cloudhsm-logs verify \. --against KEPT_CHECKPOINT$/m;
+    beforeEach(() => group.writeCheckpoints(9, 18));
+
+    it('gives the command that verifies the days after the expired ones', async () => {
+      group.goTo(22.5);
+      const { code, stderr } = await group.audit('--evidence', folder);
+      assert.equal(code, 0);
+      for (const text of [stderr, read('README.txt')]) {
+        assert.match(text, /gives up the days before 2026-03-14, with 78 events of the checkpoint/);
+        assert.match(text, /cloudhsm-logs verify \S+ --against \S+ --since 2026-03-14$/m);
+      }
+      assert.equal((await verify('--since', '2026-03-14')).code, 0);
+      assert.equal((await verify('--since', '2026-03-13')).code, 1);
+      assert.equal((await verify()).code, 1);
+    });
+
+    it('gives up no day if the cache has every expired event', async () => {
+      await group.fillCache([9, 18]);
+      group.goTo(22);
+      const { stderr } = await group.auditWithCache('--evidence', folder);
+      assert.match(read('README.txt'), plainCommand);
+      assert.doesNotMatch(stderr + read('README.txt'), /--since/);
+      assert.equal((await verify()).code, 0);
+    });
+
+    it('gives up no day if that would hide a change that the audit found', async () => {
+      group.edit(first, 2);
+      await group.fillCache([5]);
+      group.goTo(22);
+      const { code, stderr } = await group.auditWithCache('--evidence', folder);
+      assert.equal(code, 1);
+      assert.match(stderr, /would also hide a change/);
+      assert.match(read('README.txt'), plainCommand);
+    });
+
+    it('asks for a newer checkpoint if events of its last day had expired', async () => {
+      group.remove(first, 0, 17.5);
+      group.goTo(27.5, 17);
+      const { code, stderr } = await group.audit('--evidence', folder);
+      assert.equal(code, 0);
+      assert.match(stderr, /no later day is left to compare/);
+      assert.doesNotMatch(stderr, /--since/);
+    });
+
+    it('says how to give up expired days if the audit had no checkpoint', async () => {
+      await runOnDisk(['audit', logGroup, '--no-cloudtrail', '--evidence', folder]);
+      assert.match(read('README.txt'), /count as missing\. .* add --since and the day after/);
+      assert.match(read('README.txt'), plainCommand);
+    });
   });
 
   it('says that all events are from the cache if CloudWatch was not compared with it', async () => {
