@@ -66,7 +66,7 @@ export const auditCommand: CliCommand = {
       'a finding reaches that level, the log differs from --checkpoint, the log covers none of the period, or a file has no audit events. Missing events count as high, even if the log may be an excerpt',
     ),
     l10n.t(
-      'the arguments are invalid, or a file could not be read completely or compared with --checkpoint. With --fail-on, also if a rule could not be tested, or at least a tenth of the responses are unreadable. Damaged input no longer counts once its finding is reviewed or in the baseline',
+      'the arguments are invalid, or a file could not be read completely or compared with --checkpoint. With --fail-on, also if a rule in the rules file has a mistake or lacks its key list, if CloudTrail refused or did not answer, or if at least a tenth of the responses are unreadable. Damaged input no longer counts once its finding is reviewed or in the baseline',
     ),
   ],
   isGate: () => true,
