@@ -154,7 +154,7 @@ describe('the audit of a KMS key store', () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
       const { stdout, code } = await audit('kmsuser', '--fail-on', 'high');
       assert.match(stdout, /kms-material-left: .*LookupEvents/);
-      assert.equal(code, 0);
+      assert.equal(code, 2);
     });
   });
 });

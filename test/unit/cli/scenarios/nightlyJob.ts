@@ -60,6 +60,14 @@ export function useNightlyJob(earlierActivity: Scenario) {
       AWS_EC2_METADATA_DISABLED: 'true',
     });
     endpoint = await startEndpoint();
+    // The log group of a cluster that CloudHSM does not list would be reported as a copy.
+    endpoint.surroundings.clusters.push({
+      ClusterId: clusterId,
+      State: 'ACTIVE',
+      HsmType: 'hsm2m.medium',
+      CreateTimestamp: new Date(0),
+      Hsms: cluster.hsms.map(({ name }) => ({ HsmId: name, State: 'ACTIVE' })),
+    });
     folder = await temporaryFolder('nightly');
     relay = await startRelay(folder.path, async ({ args }) => {
       commands.push(args);
