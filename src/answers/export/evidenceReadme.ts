@@ -85,7 +85,7 @@ function explainKeptCheckpoint(comparison: CheckpointTest | undefined): readonly
   const caveat =
     comparison === undefined
       ? l10n.t(
-          'Events of that checkpoint that had expired before this export count as missing. To give up their days unverified, add --since and the day after the last of them.',
+          'Events of that checkpoint that had expired or were not exported count as missing. To give up the oldest days, add --since and the day after the last of them. An edit or a removal in those days then goes unnoticed.',
         )
       : explanation;
   return [
