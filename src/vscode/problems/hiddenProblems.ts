@@ -3,13 +3,15 @@ import { findOpenDocument } from '../platform/openTexts';
 
 const stateKey = 'cloudhsm.hiddenProblems';
 
-/** The problem codes that the user has hidden, per file. Stored in the workspace state. */
+/** The problem codes that the user has hidden, per file. Stored in the workspace state, unless it is untitled. */
 export class HiddenProblems implements vscode.Disposable {
   private readonly changes = new vscode.EventEmitter<void>();
   readonly onDidChange = this.changes.event;
 
   /** The excerpts that the user asked to check as whole logs. Not stored: a new tab reuses a name. */
   private readonly wholeLogs = new WeakSet<vscode.TextDocument>();
+  /** The hidden codes of untitled documents, which are not stored for the same reason. */
+  private readonly untitledCodes = new WeakMap<vscode.TextDocument, readonly string[]>();
 
   /** @param keyOf the key under which a document's codes are stored */
   constructor(
@@ -51,7 +53,9 @@ export class HiddenProblems implements vscode.Disposable {
   }
 
   private codes(uri: vscode.Uri): readonly string[] {
-    return this.all()[this.keyOf(uri)] ?? [];
+    if (uri.scheme !== 'untitled') return this.all()[this.keyOf(uri)] ?? [];
+    const document = findOpenDocument(uri);
+    return (document && this.untitledCodes.get(document)) ?? [];
   }
 
   private all(): Readonly<Record<string, readonly string[]>> {
@@ -59,10 +63,16 @@ export class HiddenProblems implements vscode.Disposable {
   }
 
   private async write(uri: vscode.Uri, codes: readonly string[]): Promise<void> {
+    const document = findOpenDocument(uri);
+    if (uri.scheme !== 'untitled') await this.store(uri, codes);
+    else if (document !== undefined) this.untitledCodes.set(document, codes);
+    this.changes.fire();
+  }
+
+  private async store(uri: vscode.Uri, codes: readonly string[]): Promise<void> {
     const all = new Map(Object.entries(this.all()));
     all.delete(this.keyOf(uri));
     if (codes.length > 0) all.set(this.keyOf(uri), codes);
     await this.state.update(stateKey, Object.fromEntries(all));
-    this.changes.fire();
   }
 }

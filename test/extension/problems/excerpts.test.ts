@@ -1,5 +1,6 @@
 import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
+import { HiddenProblems } from '../../../src/vscode/problems/hiddenProblems';
 import { problemCode } from '../../../src/vscode/problems/problemSource';
 import { streamUri } from '../../../src/vscode/addresses/streamAddress';
 import { startEndpoint, type Endpoint } from '../../endpoint/server';
@@ -88,6 +89,33 @@ describe('the problems of an excerpt', () => {
       await expectCodes(document, 'excerpt');
     });
   }
+
+  it('are hidden in one untitled tab, and not in the next of the same name', async () => {
+    const text = refusedLogins(8).replace('(0xd)', '(0xe)');
+    const first = await openUntitled(text);
+    await expectCodes(first, 'excerpt', 'opcode-mismatch');
+    await executeCommand('cloudhsm.hideProblems', first.uri, 'opcode-mismatch');
+    await expectCodes(first, 'excerpt');
+    await executeCommand('workbench.action.revertAndCloseActiveEditor');
+    await until('it is closed', () => first.isClosed);
+    const next = await openUntitled(text);
+    assert.equal(next.uri.toString(), first.uri.toString());
+    await expectCodes(next, 'excerpt', 'opcode-mismatch');
+  });
+
+  it('are neither stored as hidden for an untitled tab, nor hidden by what was stored for its name', async () => {
+    const { uri } = await openUntitled(refusedLogins(8));
+    const hidden = new HiddenProblems({
+      keys: () => [],
+      get: () => ({ [uri.toString()]: ['sequence-gap'] }),
+      update: () => assert.fail('It was stored.'),
+    });
+    await hidden.hide(uri, 'excerpt');
+    assert.ok(hidden.isHidden(uri, 'excerpt'));
+    assert.ok(!hidden.isHidden(uri, 'sequence-gap'));
+    assert.equal(await hidden.showAll(uri), 1);
+    hidden.dispose();
+  });
 
   it('include a damaged value', async () => {
     const document = await openUntitled(refusedLogins(8).replace('(0xd)', '(0xe)'));
