@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { clusterId } from '../endpoint/liveCluster/resources';
 import { auditLog, auditText } from '../extension/auditTexts';
 import { startProcess } from '../host/childProcess';
+import { skipWithoutBundledFonts } from '../host/chromium';
 import { projectRoot } from '../host/projectPaths';
 import type { StartOptions } from '../host/start';
 import { temporaryFolder, temporaryVariable } from '../host/temporaryFolder';
@@ -92,6 +93,37 @@ describe('npm start', () => {
       await explorer.row('orders_app').waitFor();
       await openTutorial(window);
       await window.log.assertNoErrors();
+    } finally {
+      await window.close();
+      await scratch.remove();
+    }
+  });
+
+  it('leaves room beside the tutorial for the link that its step 4 names', async function () {
+    skipWithoutBundledFonts(this);
+    const scratch = await temporaryFolder('start');
+    const { window } = await runStart(scratch.path);
+    try {
+      const explorer = new ExplorerPage(() => window);
+      await explorer.waitForReplay();
+      await explorer.find('key:262155');
+      const link = await explorer.row('Exported key').getByText('524400').elementHandle();
+      const page = (await link.ownerFrame())!;
+      await openTutorial(window);
+      for (const width of [1440, 1680, 1920]) {
+        await window.page.setViewportSize({ width, height: 900 });
+        const tab = window.page.locator('.editor-group-container').first();
+        await until(`the link is whole at ${width} pixels`, async () => {
+          const tabWidth = (await tab.boundingBox())?.width ?? 0;
+          const cell = page.locator('.row .what', { hasText: '524400' }).first();
+          const [inner, outer] = [
+            await cell.getByText('524400').boundingBox(),
+            await cell.boundingBox(),
+          ];
+          const isResized = Math.abs((await page.evaluate<number>('innerWidth')) - tabWidth) < 4;
+          return isResized && !!inner && !!outer && inner.x + inner.width <= outer.x + outer.width;
+        });
+      }
     } finally {
       await window.close();
       await scratch.remove();

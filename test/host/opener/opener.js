@@ -4,19 +4,28 @@
 const vscode = require('vscode');
 
 /** @param {vscode.Uri} tutorial opens beside the tabs that it talks about */
-function tutorialButton(tutorial) {
+async function openTutorial(tutorial) {
+  const isSplit = vscode.window.tabGroups.all.length > 1;
+  await vscode.commands.executeCommand(
+    'vscode.openWith',
+    tutorial,
+    'vscode.markdown.preview.editor',
+    {
+      viewColumn: vscode.ViewColumn.Two,
+      preview: false,
+    },
+  );
+  if (isSplit) return;
+  // Half of a laptop's window would cut off links in the explorer's rows.
+  const groups = [{ size: 0.6 }, { size: 0.4 }];
+  await vscode.commands.executeCommand('vscode.setEditorLayout', { orientation: 0, groups });
+}
+
+function tutorialButton() {
   const button = vscode.window.createStatusBarItem(vscode.StatusBarAlignment.Left);
   button.text = '$(mortar-board) Open the CloudHSM Tutorial';
   button.tooltip = 'Follow a stolen key through the sample cluster';
-  button.command = {
-    title: 'Open the CloudHSM Tutorial',
-    command: 'vscode.openWith',
-    arguments: [
-      tutorial,
-      'vscode.markdown.preview.editor',
-      { viewColumn: vscode.ViewColumn.Two, preview: false },
-    ],
-  };
+  button.command = 'opener.openTutorial';
   button.show();
   return button;
 }
@@ -24,7 +33,10 @@ function tutorialButton(tutorial) {
 /** @param {vscode.ExtensionContext} context */
 module.exports.activate = async ({ extensionUri, subscriptions }) => {
   const tutorial = vscode.Uri.joinPath(extensionUri, '../../../docs/tutorial.md');
-  subscriptions.push(tutorialButton(tutorial));
+  subscriptions.push(
+    vscode.commands.registerCommand('opener.openTutorial', () => openTutorial(tutorial)),
+    tutorialButton(),
+  );
   const sampleLog = vscode.workspace.getConfiguration('opener').get('sampleLog');
   if (!sampleLog) return;
   await vscode.commands.executeCommand('cloudhsm.showSample');
