@@ -149,7 +149,8 @@ function addHeader(lines: ViewLines, content: DecodedContent, widths: readonly n
     lines.addNote(
       formatNoteLine(l10n.t('Only these events are shown: {0}', printable(search, 240))),
     );
-  else if (order.length === 0) lines.addNote(formatNoteLine(explainNoEvents(logs)));
+  else if (order.length === 0 && !logs.some(isUnread))
+    lines.addNote(formatNoteLine(explainNoEvents(logs)));
 }
 
 function* addEvents(lines: ViewLines, content: DecodedContent, body: FormattedCells): Steps<void> {
@@ -198,6 +199,11 @@ function noteStrayText(lines: ViewLines, content: DecodedContent, log: number, r
   const named = content.search === '' ? content.logs[log] : undefined;
   const note = named && describeTextBefore(named.log, row);
   if (note !== undefined) lines.addNote(note);
+}
+
+/** Whether nothing of a log was read, so that it may well have events. */
+function isUnread({ log, missing }: NamedLog): boolean {
+  return missing !== undefined && log.content.length === 0;
 }
 
 /** Explains a view without events. A header alone would look as if they were still loading. */

@@ -13,6 +13,7 @@ import {
   timelineOptionsOf,
   type DecodedAddress,
 } from '../addresses/decodedAddress';
+import { addFailureNotice, createPlaceholderLog, lacksShownEvents } from './keptLogs';
 import { MergedViewCursors } from './mergedViewCursors';
 import { waitForLineCount } from '../streams/editorPositions';
 import { maxCharacters, type VirtualFile, type VirtualFileSource } from '../files/readonlyFiles';
@@ -21,11 +22,10 @@ import { reloadDelayMs, minReloadDelayMs, type BuildTime } from '../files/reload
 import type { SourceLogs, SourceLog } from './sourceLogs';
 import { isDeleted, SourceWatch } from '../files/sourceWatch';
 import type { DocumentOwners } from '../files/documentOwners';
-import type { TabFetches } from '../files/tabFetches';
+import { CancelledFetch, type TabFetches } from '../files/tabFetches';
 import { isCancellation } from '../platform/cancellation';
 import { getOrAdd } from '../../log/collections/maps';
 import { HumanError } from '../../sources/humanError';
-import { printable } from '../../log/text/printable';
 import type { StreamDocuments } from '../streams/streamDocuments';
 import { findOpenDocument, sameUri, textTabUris } from '../platform/openTexts';
 import { withListings } from '../../answers/input/namedLog';
@@ -50,6 +50,10 @@ interface DecodedDocument extends VirtualFile, ViewInput {
 export interface HeldLogs {
   /** Whether their connection was edited since they were read, or reading them failed. */
   readonly isOutdated: boolean;
+  /** Whether a cluster is being fetched. Its logs may meanwhile lack events that they had. */
+  readonly isFetching: boolean;
+  /** Why the last fetch of a cluster was incomplete. */
+  readonly fetchError: HumanError | undefined;
   /** @throws HumanError if nothing could be read */
   logs(): Promise<readonly SourceLog[]>;
   /**
@@ -85,6 +89,8 @@ interface Holding {
   /** By source. */
   readonly logs: Map<string, Promise<HeldLogs>>;
   readonly released: AbortController;
+  /** The logs of its last text. */
+  shown?: readonly SourceLog[];
 }
 
 /** A view that is being built. */
@@ -276,12 +282,13 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   ): Promise<DecodedDocument> {
     const key = uri.toString();
     const since = this.nowMs();
-    const logs = await this.openSources(uri, address, holding).catch((error: unknown) =>
+    const opened = await this.openSources(uri, address, holding).catch((error: unknown) =>
       this.keepLogs(uri, error),
     );
     const [held] = await this.listHeld(uri);
+    holding.shown = chooseLogs(holding.shown ?? [], opened, held);
     const input = {
-      logs,
+      logs: holding.shown,
       incidentSearch: await held?.findIncidents(),
       columns: this.columns.value,
     };
@@ -343,19 +350,12 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
     return (await held).logs();
   }
 
-  /** The logs of a view's last text, with the reason why they could not be read again. */
+  /** The logs of a view's last text, with the reason why they could not be read again. A tab opens after Cancel too. */
   private keepLogs(view: vscode.Uri, error: unknown): readonly SourceLog[] {
-    if (!(error instanceof HumanError) || !this.documents.has(view.toString())) throw error;
-    const notice = vscode.l10n.t('Not up to date. {0}', printable(error.message, 1024));
-    // Evidence and reports ask AWS about the log, and the answer could be about another account.
-    const contiguousPart = (): never => {
-      throw error;
-    };
-    return this.logsOf(view).map((log) => {
-      const lastRead = log.lastRead ?? log;
-      const missing = [notice, lastRead.missing ?? []].flat().join(' ');
-      return { ...lastRead, lastRead, missing, contiguousPart };
-    });
+    if (!(error instanceof HumanError)) throw error;
+    if (this.documents.has(view.toString())) return addFailureNotice(this.logsOf(view), error);
+    if (!(error instanceof CancelledFetch) || !this.owners.isShown(view)) throw error;
+    return addFailureNotice(sourceUrisOf(view).map(createPlaceholderLog), error);
   }
 
   private listHeld(view: vscode.Uri): Promise<readonly HeldLogs[]> {
@@ -461,6 +461,18 @@ export class DecodedDocuments implements VirtualFileSource, vscode.Disposable {
   private refresh(source: vscode.Uri): void {
     for (const uri of this.viewsOf(source)) this.changes.fire(uri);
   }
+}
+
+/** Trying again reads a cached cluster anew, so an incomplete text stays until its replacement has arrived. */
+function chooseLogs(
+  shown: readonly SourceLog[],
+  opened: readonly SourceLog[],
+  held: HeldLogs | undefined,
+): readonly SourceLog[] {
+  if (held === undefined || shown.every(({ missing }) => missing === undefined)) return opened;
+  if (held.isFetching) return shown;
+  const error = held.fetchError;
+  return error && lacksShownEvents(opened, shown) ? addFailureNotice(shown, error) : opened;
 }
 
 function isBuiltFrom(built: ViewInput, { logs, columns, incidentSearch }: ViewInput): boolean {

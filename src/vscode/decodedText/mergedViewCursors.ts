@@ -1,7 +1,9 @@
 import * as vscode from 'vscode';
 import type { DecodedView } from '../../answers/decoded/decodedView';
 import type { LogRow } from '../../answers/input/namedLog';
-import { countUnchangedRows, type UnchangedRows } from '../../log/table/unchangedRows';
+import { partitionPoint } from '../../log/collections/binarySearch';
+import { countUnchangedRows } from '../../log/table/unchangedRows';
+import { scrollTo } from '../streams/editorPositions';
 
 /** A selection within an event's line: the columns of its anchor and its cursor. */
 interface Anchor {
@@ -24,7 +26,8 @@ interface Pending {
 
 /**
  * Keeps the cursor and scroll position on the same events when a merged view grows. New events land
- * between existing lines, so VS Code replaces that whole stretch and loses the cursor.
+ * between existing lines, so VS Code replaces that whole stretch and loses the cursor. So it does in
+ * the view of one log, if the note at its top changes while events are added.
  */
 export class MergedViewCursors implements vscode.Disposable {
   private readonly pending = new Map<string, Pending>();
@@ -36,15 +39,13 @@ export class MergedViewCursors implements vscode.Disposable {
 
   /** Call before the editors switch from the older view to the newer one. */
   replace(uri: vscode.Uri, older: DecodedView, newer: DecodedView): void {
-    if (newer.logs.length < 2 || older.text === newer.text) return;
     const key = uri.toString();
+    const isOneEdit = newer.logs.length < 2 && older.logs[0]?.missing === newer.logs[0]?.missing;
+    if ((isOneEdit && !this.pending.has(key)) || older.text === newer.text) return;
     const editors = this.pending.get(key)?.editors ?? captureEditors(key, older);
-    const rows = newer.logs.map(({ log }, index) => {
-      const before = older.logs[index]?.log ?? log;
-      return { ...countUnchangedRows(before, log), before: before.length, now: log.length };
-    });
+    const followers = older.logs.map((_, index) => followLog(older, index, newer));
     const move = (anchor: Anchor | undefined): Anchor | undefined => {
-      const event = anchor && movedEvent(anchor.event, rows[anchor.event.log]);
+      const event = anchor && followers[anchor.event.log]?.(anchor.event.row);
       return event && { ...anchor, event };
     };
     for (const one of editors) {
@@ -79,8 +80,9 @@ export class MergedViewCursors implements vscode.Disposable {
     for (const { editor, selections, top } of editors) {
       const restored = selections.flatMap((anchor) => selectionOf(anchor) ?? []);
       if (restored.length > 0) editor.selections = restored;
-      const first = selectionOf(top);
-      if (first !== undefined) editor.revealRange(first, vscode.TextEditorRevealType.AtTop);
+      const line = top && view.lineOf(top.event);
+      // The header stays in sight above the first event.
+      if (line !== undefined) scrollTo(editor, line === 1 ? 0 : line);
     }
   }
 }
@@ -110,12 +112,28 @@ function captureEditors(key: string, view: DecodedView): readonly EditorState[] 
     });
 }
 
-function movedEvent(
-  { log, row }: LogRow,
-  rows: (UnchangedRows & { readonly before: number; readonly now: number }) | undefined,
-): LogRow | undefined {
-  if (rows === undefined) return undefined;
-  if (row < rows.first) return { log, row };
-  const fromEnd = rows.before - row;
-  return fromEnd <= rows.last ? { log, row: rows.now - fromEnd } : undefined;
+/** Returns a function that finds the events of one of the older view's logs in the newer view. */
+function followLog(
+  older: DecodedView,
+  index: number,
+  newer: DecodedView,
+): (row: number) => LogRow | undefined {
+  const { name, log: before } = older.logs[index] ?? {};
+  // A cluster's streams may come in another order when they are fetched again.
+  const log =
+    newer.logs[index]?.name === name ? index : newer.logs.findIndex((one) => one.name === name);
+  const now = newer.logs[log]?.log;
+  if (before === undefined || now === undefined) return () => undefined;
+  const { first, last } = countUnchangedRows(before, now);
+  return (row) => {
+    if (row < first) return { log, row };
+    const fromEnd = before.length - row;
+    if (fromEnd <= last) return { log, row: now.length - fromEnd };
+    // The log has grown at both ends.
+    const usecs = before.table.timeUsecs(row);
+    const found = partitionPoint(now.length, (one) => now.table.timeUsecs(one) < usecs);
+    return found < now.length && now.table.timeUsecs(found) === usecs
+      ? { log, row: found }
+      : undefined;
+  };
 }

@@ -26,6 +26,8 @@ export interface SourceLog extends NamedLog {
   readonly contiguousPart?: () => SourceLog;
   /** Whether `missing` tells of a fetch that failed or was cancelled, and can be tried again. */
   readonly hasFetchFailed?: boolean;
+  /** Whether it has no events, and only carries the notice of a view whose first fetch was cancelled. */
+  readonly isPlaceholder?: boolean;
   /** For a log that could not be read again: the same without that notice. */
   readonly lastRead?: SourceLog;
 }

@@ -55,6 +55,16 @@ export class HeldExplorerLogs implements HeldLogs {
     return connection?.isOutdated === true || hasFailed;
   }
 
+  get isFetching(): boolean {
+    const { loading } = this.document.source;
+    return loading.loader.canFetch && loading.isReading;
+  }
+
+  get fetchError(): HumanError | undefined {
+    const { loading } = this.document.source;
+    return loading.loader.canFetch ? loading.error : undefined;
+  }
+
   async logs(): Promise<readonly SourceLog[]> {
     await this.firstRead;
     const { loading, sourceLog } = this.document.source;

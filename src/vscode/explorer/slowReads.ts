@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import * as vscode from 'vscode';
 import { type Search, searchedStreams } from '../../log/search/search';
 import { clusterFromLogGroup } from '../../sources/model/logGroup';
-import { cancelledFetchError, type TabFetches } from '../files/tabFetches';
+import { CancelledFetch, type TabFetches } from '../files/tabFetches';
 import type { ExplorerDocument } from './explorerSource';
 import type { ExplorerTab } from './explorerTab';
 import { hasEvents } from './readAhead';
@@ -21,7 +21,7 @@ export function cancelReadOn(
   search: Search,
   ended: AbortSignal,
 ): void {
-  const reason = cancelledFetchError(nameOfRead(document, search) ?? '');
+  const reason = new CancelledFetch(nameOfRead(document, search) ?? '');
   cancelled.addEventListener('abort', () => document.source.loading.cancel(reason), {
     signal: ended,
   });

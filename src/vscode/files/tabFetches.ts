@@ -29,7 +29,7 @@ export class TabFetches {
   }
 
   private notify(name: string, { cancel, fetches }: Waiting): Promise<void> {
-    const title = 'Still fetching {0}. Cancel to see the cached events.';
+    const title = 'Still fetching {0}. Cancel to see the cached events, if there are any.';
     const waitForAll = async (cancelled: AbortSignal): Promise<void> => {
       cancelled.addEventListener('abort', () => cancel.abort());
       // The loop also reaches the fetches that are added meanwhile.
@@ -45,7 +45,9 @@ export class TabFetches {
 }
 
 /** Says why a tab has no events, or only the cached ones. */
-export function cancelledFetchError(name: string): HumanError {
-  const sentence = 'Fetching {0} was cancelled. Check your connection to AWS, then try again.';
-  return new HumanError(vscode.l10n.t(sentence, printable(name, 64)), 'retry');
+export class CancelledFetch extends HumanError {
+  constructor(name: string) {
+    const sentence = 'Fetching {0} was cancelled. Check your connection to AWS, then try again.';
+    super(vscode.l10n.t(sentence, printable(name, 64)), 'retry');
+  }
 }

@@ -28,6 +28,8 @@ export abstract class FetchedLog {
   missing: string | undefined;
   /** Why the last attempt to bring it up to date failed. */
   failure: HumanError | undefined;
+  /** Whether a tab shows it without events, because the user has cancelled its first fetch. */
+  isShownEmpty = false;
   /** When the text last changed, in Unix ms. */
   changedMs = 0;
   private loading: Promise<unknown> = Promise.resolve();
@@ -51,6 +53,11 @@ export abstract class FetchedLog {
     return this.loaded;
   }
 
+  /** Whether a tab can show it without a fetch. */
+  get hasText(): boolean {
+    return this.loaded || this.isShownEmpty;
+  }
+
   get hasFailed(): boolean {
     return this.failure !== undefined || this.missing !== undefined;
   }
@@ -63,7 +70,7 @@ export abstract class FetchedLog {
   /** Says why the text may not be up to date, and what to do. */
   get notice(): string | undefined {
     const error = this.connectionError ?? this.failure;
-    return error && l10n.t('Not up to date. {0}', error.message);
+    return error && formatFailureNotice(error.message, this.isShownEmpty);
   }
 
   /** Says that the events before the fetched ones have expired, once `checkExpiry` has found that. */
@@ -86,7 +93,14 @@ export abstract class FetchedLog {
     await this.enqueue(cancelled, async (signal) => {
       if (!this.loaded) await this.loadFirst(signal, extent);
       this.loaded = true;
+      this.stopShowingEmpty();
     });
+  }
+
+  /** Forgets that its first fetch was cancelled. */
+  stopShowingEmpty(): void {
+    if (this.isShownEmpty) this.failure = undefined;
+    this.isShownEmpty = false;
   }
 
   /**
@@ -176,6 +190,13 @@ export abstract class FetchedLog {
     // Two changes in one millisecond need different times.
     this.changedMs = Math.max(this.nowMs(), this.changedMs + 1);
   }
+}
+
+/** The note on a text that could not be fetched, or not again. */
+export function formatFailureNotice(reason: string, isEmpty: boolean): string {
+  return isEmpty
+    ? l10n.t('No cached events to show. {0}', reason)
+    : l10n.t('Not up to date. {0}', reason);
 }
 
 /**

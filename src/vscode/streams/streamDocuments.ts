@@ -9,10 +9,11 @@ import { FetchedStream } from './fetchedStream';
 import { OlderPages } from './olderPages';
 import type { VirtualFile, VirtualFileSource } from '../files/readonlyFiles';
 import { DocumentOwners } from '../files/documentOwners';
-import { cancelledFetchError, TabFetches } from '../files/tabFetches';
+import { CancelledFetch, TabFetches } from '../files/tabFetches';
 import { isCancellation } from '../platform/cancellation';
 import { sameUri } from '../platform/openTexts';
 import { PinnedConnection } from '../platform/pinnedConnection';
+import { tellScreenReader } from '../ui/screenReader';
 import { parseStreamUri, type StreamAddress } from '../addresses/streamAddress';
 import type { StreamStore } from './streamStore';
 import { getOrAdd } from '../../log/collections/maps';
@@ -53,6 +54,7 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     this.owners.onDidClose((uri) => {
       const stream = this.streams.get(uri.toString());
       stream?.stopFetching();
+      stream?.stopShowingEmpty();
       if (stream?.isLoaded === true) this.closed.add(stream);
     });
     this.owners.onDidDrop((uri) => {
@@ -76,15 +78,21 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     const isFirst = !stream.isLoaded;
     // The user may have clicked Try Again on a tab that VS Code could not open.
     if (isFirst) this.access.allowPrompts();
+    const { isShownEmpty } = stream;
     await stream.load(signal);
+    if (isShownEmpty) this.notifyChanged(uri);
     if (isFirst) this.checkStart(uri);
     return stream;
   }
 
-  /** Like `open`, for a tab that no command has prepared. The user can cancel a slow fetch. */
+  /**
+   * Like `open`, for a tab that no command has prepared. The user can cancel a slow fetch. If nothing is cached, the
+   * stream is then empty and has a notice, because VS Code calls every failed read an unexpected error.
+   */
   restore(uri: vscode.Uri): Promise<FetchedLog> {
     const stream = this.require(uri);
     if (stream.isLoaded) return this.open(uri);
+    if (stream.isShownEmpty) return Promise.resolve(stream);
     const name = stream.address.stream;
     const fetch = async (cancelled: AbortSignal): Promise<FetchedLog> => {
       // If its connection is edited meanwhile, the stream leaves `streams`, and nothing else stops it.
@@ -92,7 +100,12 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
       try {
         return await this.open(uri, cancelled);
       } catch (error) {
-        throw cancelled.aborted && isCancellation(error) ? cancelledFetchError(name) : error;
+        if (!cancelled.aborted || !isCancellation(error)) throw error;
+        if (!this.owners.isShown(uri)) throw new CancelledFetch(name);
+        stream.isShownEmpty = true;
+        stream.failure = new CancelledFetch(name);
+        tellScreenReader(() => stream.notice ?? '');
+        return stream;
       } finally {
         closing.dispose();
         this.restoring.delete(stream);
@@ -221,7 +234,8 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     const stream = this.require(uri);
     const signal = stream.fetchSignal(cancelled);
     const { failure, isOutdated } = stream;
-    stream.failure = undefined;
+    // Without its notice, a tab that has no events yet would look like an empty stream.
+    if (!stream.isShownEmpty) stream.failure = undefined;
     this.closed.delete(stream);
     try {
       const result = await fetch(stream, signal);
@@ -230,11 +244,11 @@ export class StreamDocuments implements VirtualFileSource, vscode.Disposable {
     } catch (error) {
       // What went wrong with other settings does not hold once their edit is undone.
       const isOwn = !signal.aborted && !isOutdated && !stream.isOutdated;
-      if (stream.isLoaded) stream.failure = isOwn ? asHumanError(error) : failure;
+      if (stream.hasText) stream.failure = isOwn ? asHumanError(error) : failure;
       signal.throwIfAborted();
       throw error;
     } finally {
-      if (this.streams.get(uri.toString())?.isLoaded === true) this.notifyChanged(uri);
+      if (this.streams.get(uri.toString())?.hasText === true) this.notifyChanged(uri);
     }
   }
 }

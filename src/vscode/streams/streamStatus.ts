@@ -69,7 +69,7 @@ export class StreamStatus implements vscode.Disposable {
     const { t } = vscode.l10n;
     const { uri, lineCount } = document;
     const { hasOlder, isRange } = stream;
-    showLink(this.older, hasOlder && !isRange, {
+    showLink(this.older, hasOlder && !isRange && stream.eventCount > 0, {
       ...commandLink(`$(arrow-up) ${t('Open older events')}`, 'cloudhsm.openOlderEvents', uri),
       tooltip: t('This tab has only the newest events of its stream.'),
     });

@@ -1,6 +1,6 @@
 import * as assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
-import { labHsm } from '../../fixtures/labStreams';
+import { labEntries, labHsm } from '../../fixtures/labStreams';
 import { until } from '../../host/until';
 import { takePicture } from '../pictures';
 import { rowMenu } from '../treeActions';
@@ -222,12 +222,48 @@ describe('a tab that is restored while AWS does not answer', () => {
       assert.equal((await window().notifications()).length, 1);
     }
 
-    it('says that its fetch was cancelled', async () => {
+    const reason = /No cached events to show\. Fetching [\w-]+ was cancelled/;
+    const deliver = (logGroup: string): void =>
+      lab.endpoint.store.seed(logGroup, emptyStream, labEntries(Date.now() - 10_000));
+
+    it('says so on Cancel in a stream’s raw and decoded text, and fetches the events later', async () => {
       await openRaw(emptyStream);
-      await reloadOffline(emptyStream);
+      await showAsText();
+      await window().runCommand('View: Move Editor into Next Group');
+      await window().page.locator('.editor-group-container').nth(1).waitFor();
+      const answer = await reloadOffline(emptyStream);
       await cancel();
-      await assertOnlyReason(/Fetching hsm-\w+ was cancelled/);
+      await waitForLine(reason);
+      await waitForNoLine(/This log is empty/);
+      const lens = window().page.locator('.codelens-decoration', { hasText: /No\scached\sevents/ });
+      await lens.waitFor();
       await takePicture(window(), 'offline-nothing');
+      deliver(`/aws/cloudhsm/${labCluster}`);
+      answer();
+      await window().page.locator('.statusbar-item', { hasText: 'Not up to date' }).click();
+      await waitForLine(/^\d{4}-.* app/);
+      await waitForNoLine(reason);
+      await lens.waitFor({ state: 'detached' });
+    });
+
+    it('says so on Cancel in a cluster’s text, and fetches the events later', async () => {
+      const cluster = 'cluster-emptyemptye';
+      lab.endpoint.store.seed(`/aws/cloudhsm/${cluster}`, emptyStream, []);
+      await lab.showStreams();
+      await explorer.open(cluster);
+      await explorer.waitForCoverage(/\b(?:0|No) events/);
+      await showAsText();
+      const answer = await reloadOffline(cluster);
+      await cancel();
+      await waitForLine(reason);
+      await waitForNoLine(/This log is empty/);
+      await takePicture(window(), 'offline-nothing-decoded');
+      deliver(`/aws/cloudhsm/${cluster}`);
+      answer();
+      await incomplete().click();
+      await waitForLine(/^\d{4}-.* app/);
+      await waitForNoLine(reason);
+      await incomplete().waitFor({ state: 'hidden' });
     });
 
     it('gives the reason once if AWS then refuses', async () => {
