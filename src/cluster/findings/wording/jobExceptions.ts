@@ -51,25 +51,17 @@ export function describeJobExceptions(
     ).toSorted(byTime);
     if (context.isRegular(itemTimesUsecs(rows))) return [];
     const where = matchConstantJob(rows, context) ?? matchRecurringJob(rows, context);
-    if (where === undefined) return [];
+    if (where === undefined || !namesSenderAndTargets(where, rows)) return [];
     const since = formatUtcDay(startUsecsOf(rows));
     const until = formatUtcDay(endUsecsOf(rows) + exceptionDays * dayUsecs);
     return { rule: job[0].rule, where, reason: l10n.t('Planned'), since, until };
   });
   if (exceptions.length === 0) return '';
-  const isWide = exceptions.some(
-    ({ where }) => !['key', 'keyAge', 'user'].some((name) => name in where),
-  );
   return joinSentences(
     l10n.t(
       'It reopens every review until it has run for {0}.',
       formatLength(context.thresholds.routineSpan),
     ),
-    isWide
-      ? l10n.t(
-          'Its targets keep changing, so an exception would also accept a misuse of its account.',
-        )
-      : '',
     l10n.t(
       'To accept it, add this to the exceptions in the rules file: {0}',
       // One line, with spaces at which a terminal can wrap it.
@@ -86,20 +78,22 @@ function matchConstantJob(rows: readonly ActionRow[], context: AuditContext): Wh
   const isEven = 4 * longestPause(itemTimesUsecs(rows)) <= length;
   const usualPause = Math.max(occasionPause, (2 * length) / rows.length);
   if (!isEven || context.facts.endUsecs - endUsecsOf(rows) > usualPause) return undefined;
-  const where = buildJobWhere(rows, (uses) => 4 * lengthOf(uses) > length);
-  // Without either, it would excuse everyone's work on every key.
-  return 'by' in where || 'key' in where ? where : undefined;
+  return buildJobWhere(rows, (uses) => 4 * lengthOf(uses) > length);
 }
 
-/** The same for a job that rests between its runs, as a nightly one does. They must name its sender and its targets. */
+/** The same for a job that rests between its runs, as a nightly one does. */
 function matchRecurringJob(rows: readonly ActionRow[], context: AuditContext): Where | undefined {
   const usualPause = Math.max(dayUsecs, longestPause(itemTimesUsecs(rows)));
   const nextRunUsecs = endUsecsOf(rows) + usualPause + context.thresholds.occasionPause;
   if (!recurs(rows) || nextRunUsecs < context.facts.endUsecs) return undefined;
-  const where = buildJobWhere(rows, recurs);
+  return buildJobWhere(rows, recurs);
+}
+
+/** An exception without both would also accept another user's commands, or a misuse of the job's account. */
+function namesSenderAndTargets(where: Where, rows: readonly ActionRow[]): boolean {
   const isOnKeys = rows.some((row) => row.value('key') !== undefined);
   const namesTargets = isOnKeys ? 'key' in where || 'keyAge' in where : 'user' in where;
-  return 'by' in where && namesTargets ? where : undefined;
+  return 'by' in where && namesTargets;
 }
 
 function recurs(rows: readonly ActionRow[]): boolean {

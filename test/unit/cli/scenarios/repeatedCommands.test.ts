@@ -198,14 +198,6 @@ describe('the incident of a new job', () => {
     assert.match((await exceptionIn(exportsEvery(5 * minute, 90, keys))) ?? '', /"300029"/);
   });
 
-  it('names one without keys, and says what that risks, if the job exports another old key each time', async () => {
-    const keys = Array.from({ length: 60 }, (_, at) => 300_000 + at);
-    const commands = exportsEvery(20 * minute, 20, keys);
-    assert.match((await audit(logsWith(commands))).stdout, /would also accept a misuse/);
-    const exception = await exceptionIn(commands);
-    assert.equal(await exitCodeWith(exception, exportsEvery(20 * minute, 60, keys)), 0);
-  });
-
   /** A burst of exports at each of these hours after the first. */
   const runsAt = (hours: readonly number[], keys = jobKeys) =>
     hours.flatMap((at) => exportsEvery(1, 12, keys, startSecond + at * hour));
@@ -227,6 +219,12 @@ describe('the incident of a new job', () => {
 
   for (const [what, commands] of Object.entries({
     'three bursts within 48 hours': runsAt([13, 25, 39]),
+    'steady exports of ever other keys': exportsEvery(
+      20 * minute,
+      20,
+      Array.from({ length: 20 }, (_, at) => 300_000 + at),
+    ),
+    'steady exports of an unknown sender': job(1).map((line) => line.replace('900.1', '950.1')),
     'two bursts': runsAt([0, 50]),
     'nightly bursts on ever other keys': [0, 24, 48].flatMap((at) => runsAt([at], [300_000 + at])),
     'nightly bursts of an unknown sender': nightly.map((line) => line.replace('900.1', '950.1')),
