@@ -152,6 +152,21 @@ describe('a prefix @slow', () => {
     );
   });
 
+  it('adds no event if it is the label of a field that each event has already', () => {
+    fc.assert(
+      fc.property(savedLogs, fc.constantFrom('Response: ', 'Opcode : '), (log, label) => {
+        const messages = log.events.map(({ message }) => message);
+        const text = messages.map((message) => label + message + log.lineEnd).join('');
+        const { inFile, inEditor } = readBothWays(text, log.sizes);
+        for (const found of [inFile, inEditor])
+          assert.deepEqual(
+            found.map((one) => one.text),
+            messages.map(flatten),
+          );
+      }),
+    );
+  });
+
   it('names each event’s HSM by any id, and is no stray text', () => {
     fc.assert(
       fc.property(savedLogs, fc.constantFrom(...namingPrefixes), (log, prefix) => {
