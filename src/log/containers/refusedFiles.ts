@@ -1,3 +1,5 @@
+import { isEventStart } from '../syntax/fieldLine';
+import { splitSegments } from '../syntax/segments';
 import type { Container } from './container';
 import type { Damage } from './notes/describeDamage';
 import type { ContainerHead } from './containerHead';
@@ -68,6 +70,13 @@ export function detectUnsupportedFormat(head: Uint8Array): Damage | undefined {
   if (archives.some((magic) => text.startsWith(magic))) return 'archive';
   if (decodeTableHeader.test(text)) return 'table';
   const words = text.match(eventTokens)?.length ?? 0;
-  if (words < minWords || opcodeLine.test(text)) return undefined;
+  if (words < minWords || opcodeLine.test(text) || hasTimedEvent(text)) return undefined;
   return pythonMessage.test(text) ? 'pythonCells' : 'lines';
+}
+
+/** No container is recognised if each event has another prefix, but the events are read. */
+function hasTimedEvent(text: string): boolean {
+  return [...splitSegments(text)].some(
+    ({ kind, start, end }) => kind === 'audit' && isEventStart(text, start, end),
+  );
 }

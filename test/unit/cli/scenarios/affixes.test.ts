@@ -39,6 +39,19 @@ describe('a log that a script has saved @slow', () => {
     });
   }
 
+  it('is read from a folder if each event is on one line, behind a text of its own', async () => {
+    const content = writeAffixed(
+      firstEvents,
+      ({ text }, at) => `${'word '.repeat(1 + (at % 4))}${text.replace(/\s+/g, ' ')}\n`,
+    );
+    const { code, stdout, stderr } = await runCommand(['decode', 'logs', '--format=ndjson'], {
+      'logs/export.txt': content,
+    });
+    assert.equal(stdout.trim().split('\n').length, firstEvents.length);
+    assert.match(stderr, /is not an audit event/);
+    assert.equal(code, 0, stderr);
+  });
+
   it('keeps the HSM in its name, although every event has another word', async () =>
     assert.equal(await audit(`${first}.log`, taggedForm), await audit(`${first}.log`, clean)));
 
