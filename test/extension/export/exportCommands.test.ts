@@ -65,8 +65,11 @@ describe('exporting', () => {
     ]);
   });
   let questions: readonly string[];
+  let warnings: string[];
   beforeEach(async () => {
     stubPrompt('showInformationMessage', () => undefined);
+    warnings = [];
+    stubPrompt('showWarningMessage', (text: string) => void warnings.push(text));
     questions = acceptQuestions();
     folder = vscode.Uri.joinPath(await writeWorkspaceFile(`export/${Date.now()}/x`, ''), '..');
   });
@@ -127,6 +130,7 @@ describe('exporting', () => {
     off();
     assert.deepEqual([sources[0]?.whole, sources[0]?.events], [false, 50]);
     assert.match(sources[0]?.missing ?? '', /could not be read|was not (fully )?read|not here/);
+    assert.match(warnings.at(-1) ?? '', /The evidence is in/);
     assert.equal(filter, 'user:bob');
     assert.deepEqual([decoded.events, decoded.failures], [25, 0]);
   });
@@ -163,9 +167,6 @@ describe('exporting', () => {
 
   it('warns that evidence is not whole after a failed reload, and fetches again for the next', async () => {
     const group = await exploreCluster();
-    const warnings: string[] = [];
-    stubPrompt('showWarningMessage', (text: string) => void warnings.push(text));
-    questions = acceptQuestions();
     const recover = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
     try {
       await vscode.commands.executeCommand('cloudhsm.reloadStream');
@@ -184,8 +185,6 @@ describe('exporting', () => {
 
   it('does not call the rows of a paused Live whole', async () => {
     await exploreCluster();
-    stubPrompt('showWarningMessage', () => undefined);
-    acceptQuestions();
     await vscode.commands.executeCommand('cloudhsm.resumeTail');
     await vscode.commands.executeCommand('cloudhsm.pauseTail');
     const { sources, html } = await exportEvidence();
