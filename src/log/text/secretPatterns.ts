@@ -131,11 +131,13 @@ const beforeToken = [
   String.raw`(?: ?\([\w ]{1,16}\):?| is)? (?=["'[]?${randomValue})`,
 ].join('|');
 
+/** Whitespace, or the comma of a list. An option may be in quotes. */
+const beforeNextWord = String.raw`(?:(?:${quote})?, ?|\s{1,200})(?:${quote}(?=-))?`;
 /** The next option, setting or command, unless it is random or one of a header's cookies. */
 const nextWord = String.raw`(?!${randomValue}|(?<=cookies?: )[^\s=]{1,128}=)[\w/-]`;
 /** The name of a token that may be empty, as in `--api-key= --password …`. */
 export const emptyTokenName = new RegExp(
-  String.raw`${tokenName}(?=(?: ?[=:])?,?\s{1,200}${nextWord})`,
+  String.raw`${tokenName}(?=(?: ?[=:])?${beforeNextWord}${nextWord})`,
   'gi',
 );
 

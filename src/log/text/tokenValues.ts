@@ -34,7 +34,7 @@ const reasonStart = [
   // A package, as Go wraps errors, or a module of Rust: `pkcs11:`, `crypto/rsa:`, `cloudhsm_provider::hsm1`
   String.raw`[a-z][a-z./_-]{0,40}\d{0,3}(?:(?=: )|::[\w:]{1,128})`,
   // An algorithm or a protocol: `RS256`, `AES-256`, `SHA256withRSA`, `HTTP/1.1`
-  String.raw`(?:AES|RSA|SHA|HMAC|Ed|[EHPR]S|P|PKCS|HTTP|TLS|UTF|base|hsm)[#/-]?\d{1,5}(?:(?:[./_-]|with|GCM)[\w./-]{0,16})?`,
+  String.raw`(?:AES|RSA|SHA|HMAC|[EHPR]S|P|PKCS|HTTP|TLS|UTF|base|hsm)[#/-]?\d{1,4}(?:(?:[./_-]|with|GCM)[\w./-]{0,16})?|Ed25519`,
   // A status, a length, an address, a file or a URL
   String.raw`\d{1,5}(?:\.\d{1,3}){0,3}(?::\d{1,5})?|(?:\/[a-z_.-]{1,32}){2,16}|https?:\/\/\S{1,256}`,
 ].join('|');
@@ -47,7 +47,7 @@ export const afterHarmlessName = String.raw`(?![\s"'\\,]{1,64}[a-z]{0,9}value\b)
   // The next field: CKA_VALUE: rv=0x11, apiKey= slot=1
   String.raw`(?:= |=;|(?<!cookies?): )(?:rv|rc|err|error|cause|reason)=|(?<!cookies?)= \w{1,15}=\S`,
   // Any field with a code, unless more cookies follow: cookie: err=CKR_DATA_INVALID
-  String.raw`: \w{1,16}=(?:${quote})?${cause}(?![^\s;]{0,64}; {0,2}[^\s;=]{1,128}=)`,
+  String.raw`: \w{1,16}=(?:${quote})?${cause}(?![^\s;]{0,64}(?:; {0,2}[^\s;=]{1,128}=|, ?[^\s;=]{1,128}=${randomValue}))`,
   // VAULT_TOKEN: not set, CKA_VALUE: <sensitive>
   String.raw`:? {1,16}(?:[[(]?${reason}|<[a-z ]{1,24}>)`,
   // sign id_token: {"error_code":1, …}
@@ -80,4 +80,4 @@ export const tokenValue = [
 ].join('|');
 
 /** A JWT needs no name, because its first part is JSON in Base64. An escape such as `%20` may stand before it. */
-export const jwt = String.raw`(?:(?<![\w-])|(?<=%[\da-f]{2}))eyJ[\w-]{8,}(?:={0,2}\.{1,2}[\w-]+){1,4}={0,2}`;
+export const jwt = String.raw`(?:(?<![\w-])|(?<=%[\da-f]{2}))eyJ[\w-]{8,}(?:={0,2}\.{1,2}(?!${cause}(?!-))[\w-]+){1,4}={0,2}`;

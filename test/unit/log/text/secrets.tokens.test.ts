@@ -57,6 +57,8 @@ const masked = [
   `[(b'cookie', «b'x=${token}'»)]`,
   `Set-Cookie: «a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT; Path=/, x=${token}»`,
   `Cookie: «err=CKR_DEVICE_ERROR; x=${token}»`,
+  `Cookie: «last=CKR_DEVICE_ERROR, x=${token}»`,
+  `api_key: «P12345-${token}»`,
   `X-Api-Key: «-${token}»`,
   `api_key= «${token}»`,
   `verifying «${jwt}»`,
@@ -103,6 +105,7 @@ const causesAfterValues = [
   `Cookie: «csrf_secret=abc» Connection refused`,
   `{"cookie": «"x=${token}; csrf_secret=abc"»,"err":"CKR_DEVICE_ERROR"}`,
   `«${jwt}»: CKR_SIGNATURE_INVALID`,
+  `«${jwt}».CKR_SIGNATURE_INVALID`,
 ];
 
 const unchanged = [
@@ -164,7 +167,14 @@ describe('a token, an API key, a cookie or the value of a key', () => {
     });
 
   it('does not uncover the password after it in a list', () => {
-    assert.doesNotMatch(maskSecrets(`[signer, --api-key=, --password, ${token}, sign]`), /Qm7x/);
+    const words = ['signer', '--api-key=', '--password', token, 'sign'];
+    for (const list of [
+      `[${words.join(', ')}]`,
+      JSON.stringify(words),
+      `['${words.join("', '")}']`,
+    ])
+      assert.doesNotMatch(maskSecrets(list), /Qm7x/);
+    assert.doesNotMatch(maskRecord(JSON.stringify({ args: words }), []), /Qm7x/);
   });
 
   it('is masked in the dump of a PKCS #11 trace', () => {
