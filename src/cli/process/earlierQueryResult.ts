@@ -32,10 +32,13 @@ export function isEarlierQueryResult({ text, isPlain }: OutputHead, args: Comman
   const isOfInsights =
     result.columns.some((column) => insightsColumn.test(column)) ||
     namesColumns(`${usualFields} ${query ?? ''}`, result);
-  if (!isOfInsights) return false;
   // Other tools write the same JSON lines, and the same rows for a client log.
-  if (result.format === 'ndjson') return query !== undefined && args.values.format === 'ndjson';
-  return query !== undefined || escapedEvent.test(text);
+  if (result.format === 'ndjson')
+    return isOfInsights && query !== undefined && args.values.format === 'ndjson';
+  const hasEvents = escapedEvent.test(text);
+  if (query === undefined) return isOfInsights && hasEvents;
+  // An earlier query may have given its columns other names.
+  return isOfInsights || (hasEvents && result.columns.every((column) => /^\w+$/.test(column)));
 }
 
 /** Returns undefined unless the first line is exactly as `query` writes it in one of its formats. */

@@ -33,8 +33,8 @@ const minSuffixLines = 8;
 /** Labels that directly follow `Time`. */
 const secondLabels: ReadonlySet<string | undefined> = new Set(['Sequence No', 'Version No']);
 
-/** Longer than any user name. */
-const wholeTime = /Time: [\d/]{8} [\d:.]{15}, usecs:\d{16}/;
+/** How a raw event begins. It is longer than any user name. */
+export const wholeTime = /Time: [\d/]{8} [\d:.]{15}, usecs:\d{16}/;
 
 interface LabelledLine {
   readonly index: number;

@@ -134,6 +134,14 @@ describe('--output over an existing file', () => {
     assert.match(readFileSync(pathOf('out'), 'utf8'), /^event\r\n/);
   });
 
+  it('lets an edited query replace events under other column names @slow', async () => {
+    for (const format of ['table', 'csv'])
+      for (const query of ['fields+@timestamp+as+t,@message+as+event', 'stats+count(*)'])
+        await assertReplaces(
+          `query GROUP AWS --since 2026-03-01 --query ${query} --format ${format}`,
+        );
+  });
+
   for (const args of [
     'failed-logins --format ndjson',
     'last-event --format csv',
