@@ -76,3 +76,33 @@ export function looksLikeFooter(text: string): boolean {
   if (column === undefined) return false;
   return text[column.at - 1] === '\n' || /^\n\s*\n/.test(text.slice(column.end, next?.first));
 }
+
+const sequenceField = /Sequence No\s*:\s*(0x[\da-f]+)/i;
+
+/**
+ * Whether the names between events belong to the event above or to the one below. Each HSM numbers its events, so the wrong
+ * choice makes its numbers jump. Undefined if neither makes them jump much more often.
+ */
+export function findOwnerByNumbers(text: string): 'above' | 'below' | undefined {
+  const starts = [...listEventStarts(text, findEventStart(text, 0))];
+  const events = starts.map(({ at }, index) => {
+    const to = starts[index + 1]?.first;
+    const sequence = Number(sequenceField.exec(text.slice(at, to))?.[1]);
+    return { sequence, name: findColumn(text, at, to)?.stream };
+  });
+  const countJumps = (offset: number): number => {
+    const latest = new Map<string, number>();
+    let jumps = 0;
+    for (const [index, { name }] of events.entries()) {
+      const sequence = events[index + offset]?.sequence ?? NaN;
+      if (name === undefined || Number.isNaN(sequence)) continue;
+      const before = latest.get(name);
+      if (before !== undefined && Math.abs(sequence - before) !== 1) jumps++;
+      latest.set(name, sequence);
+    }
+    return jumps;
+  };
+  const [above, below] = [countJumps(0), countJumps(1)];
+  if (below > 2 * above + 1) return 'above';
+  return above > 2 * below + 1 ? 'below' : undefined;
+}

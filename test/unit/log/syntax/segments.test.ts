@@ -228,5 +228,7 @@ describe('segments', () => {
 
   it('find no events in other JSON or other text', () => {
     assert.deepEqual(events('{"a": 1}\nhello: world\n'), []);
+    for (const member of ['"timestamp": 1772441836999', '"response": "OK"'])
+      assert.deepEqual(events(`Upload result: {\n  ${member}\n}\n`), []);
   });
 });

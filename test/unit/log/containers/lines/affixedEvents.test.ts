@@ -257,18 +257,34 @@ describe('the stream’s name after each event', () => {
     }
   });
 
-  it('is told from a heading by its form in a log that is too long to be held back @slow', () => {
+  const footer: AffixedForm = ({ hsm, text }) => `${text}\nLog stream: ${hsm}\n`;
+
+  it('is told from a heading by the sequence numbers if the copy is cut at its end', () => {
+    const cut = writeAffixed(events, footer).replace(/.*\n$/, '');
+    assert.deepEqual(read(cut).streams, [...streams.slice(0, -1), undefined]);
+    const headed = writeAffixed(events, ({ hsm, text }) => `Log stream: ${hsm}\n${text}\n`);
+    const copy = `${headed.replace(/.*\n/, '')}Log stream: ${streams[0]}\n`;
+    assert.deepEqual(read(copy).streams, unnamed.streams);
+  });
+
+  describe('in a log that is too long to be held back @slow', () => {
     const copies = Math.ceil(2 ** 22 / texts.join('').length);
-    const lastStreams = (form: AffixedForm) =>
-      read(writeAffixed(events, form).repeat(copies)).streams.slice(-events.length);
-    assert.deepEqual(
-      lastStreams(({ hsm, text }) => `${text}\n\n${hsm}\n`),
-      streams,
-    );
-    assert.deepEqual(
-      lastStreams(({ hsm, text }) => `${text}\n\nLog stream: ${hsm}\n`),
-      unnamed.streams,
-    );
+    const lastStreams = (content: string) => read(content).streams.slice(-events.length);
+
+    it('is told from a heading by the sequence numbers', () => {
+      assert.deepEqual(lastStreams(writeAffixed(events, footer).repeat(copies)), streams);
+      const headed = writeAffixed(events, ({ hsm, text }) => `${hsm}\n${text}\n`).repeat(copies);
+      assert.deepEqual(lastStreams(headed.replace(/.*\n/, '')), unnamed.streams);
+    });
+
+    it('is told from a heading by its form if the numbers do not tell', () => {
+      const write = (form: AffixedForm) =>
+        writeAffixed(events, form)
+          .replace(/(Sequence No\s*: )\w+/g, '$10x7')
+          .repeat(copies);
+      assert.deepEqual(lastStreams(write(({ hsm, text }) => `${text}\n\n${hsm}\n`)), streams);
+      assert.deepEqual(lastStreams(write(footer)), unnamed.streams);
+    });
   });
 
   it('must be an id', () => {
