@@ -81,7 +81,7 @@ export function renderReadme(
 }
 
 function explainKeptCheckpoint(comparison: CheckpointTest | undefined): readonly string[] {
-  const { explanation, since } = adviseOnExpiry(comparison?.ranges ?? []) ?? {};
+  const { explanation, since } = (comparison && adviseOnExpiry(comparison)) ?? {};
   const caveat =
     comparison === undefined
       ? l10n.t(

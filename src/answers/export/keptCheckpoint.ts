@@ -4,8 +4,7 @@
  */
 import * as l10n from '@vscode/l10n';
 import { formatDayNumber } from '../../cluster/checkpoints/checkpoint';
-import { isChangedOrMissing } from '../../cluster/checkpoints/checkpointTest';
-import type { ComparedRange } from '../../cluster/checkpoints/ranges';
+import { type CheckpointTest, isChangedOrMissing } from '../../cluster/checkpoints/checkpointTest';
 import { sumEvents } from '../../cluster/checkpoints/verifiedShare';
 import { shellQuote } from '../../log/text/printable';
 import { formatEventCount } from '../../log/text/quantities';
@@ -16,17 +15,15 @@ export interface ExpiryAdvice {
   readonly since?: string;
 }
 
-/**
- * @param ranges the audit's comparison with the checkpoint
- * @returns undefined if no event had expired
- */
-export function adviseOnExpiry(ranges: readonly ComparedRange[]): ExpiryAdvice | undefined {
+/** Goes by the audit's comparison with the checkpoint. Undefined if no event had expired. */
+export function adviseOnExpiry({ ranges, shortened }: CheckpointTest): ExpiryAdvice | undefined {
   const expired = ranges.filter(({ verdict }) => verdict === 'expired');
   if (expired.length === 0) return undefined;
   const lastDay = expired.reduce((last, { day }) => Math.max(last, day), -Infinity);
   const known = ranges.filter(({ verdict }) => verdict !== 'added');
   const givenUp = known.filter(({ day }) => day <= lastDay);
-  const fact = l10n.t('Events of the checkpoint had expired, so the evidence lacks them.');
+  const lack = l10n.t('Events of the checkpoint had expired, so the evidence lacks them.');
+  const fact = shortened === undefined ? lack : `${lack} ${shortened}`;
   if (givenUp.some(isChangedOrMissing)) {
     const sentence =
       '{0} They count as missing, because leaving out their days would also hide a change that the audit found.';

@@ -4,6 +4,7 @@ import type { ComparedRange } from '../../cluster/checkpoints/ranges';
 import {
   computeExpiry,
   findStreamStartUsecs,
+  maxLingerMs,
   type Retention,
 } from '../../cluster/checkpoints/retention';
 import { getOrAdd, groupBy } from '../../log/collections/maps';
@@ -45,6 +46,8 @@ const expiryMarginMs = hourMs;
 export class RetainedStreams {
   private readonly tallies = new Map<string, StreamTally>();
   private oldestFetchedMs = Infinity;
+  /** The time of each stream's oldest event in CloudWatch, Unix ms. */
+  private readonly streamStartsMs = new Map<string, number>();
   private readonly cachedEvents = new Map<number, number>();
 
   constructor(
@@ -93,6 +96,9 @@ export class RetainedStreams {
   private async *watchOldest(): AsyncGenerator<readonly StreamEvent[]> {
     for await (const events of this.fetched.events()) {
       this.oldestFetchedMs = Math.min(this.oldestFetchedMs, events[0]?.event.timestamp ?? Infinity);
+      for (const { stream, event } of events)
+        if (!this.streamStartsMs.has(stream.name))
+          this.streamStartsMs.set(stream.name, event.timestamp);
       yield events;
     }
   }
@@ -130,11 +136,16 @@ export class RetainedStreams {
 
   /**
    * If the retention was raised before the first checkpoint, only the cache knows what had expired. It is believed only
-   * about events before those of the checkpoint, so it cannot stand in for one that CloudWatch has lost since.
+   * about events before those of the checkpoint and of CloudWatch, so it cannot stand in for one that was removed.
    */
-  private hasExpiredEarlier(event: StoredEvent, { checkpointFromUsecs }: StreamTally): boolean {
+  private hasExpiredEarlier(
+    event: StoredEvent,
+    { name, checkpointFromUsecs }: StreamTally,
+  ): boolean {
     return (
       event.timestamp < this.archived.expiredBeforeMs + expiryMarginMs &&
+      event.timestamp < (this.streamStartsMs.get(name) ?? Infinity) &&
+      event.timestamp < this.oldestFetchedMs + maxLingerMs &&
       parseEventUsecs(event) < checkpointFromUsecs
     );
   }

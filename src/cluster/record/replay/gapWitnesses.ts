@@ -2,7 +2,7 @@ import type { EventRef } from '../recordLog';
 import type { RecordTables } from '../tables/recordTables';
 import type { ReplayBoot, ReplayEvent } from './replayEvent';
 
-/** How many of the latest HSMs are consulted about a gap. A cluster has at most 28, but a file may name any number. */
+/** How many of the latest HSMs are consulted about a gap. A cluster has at most `maxHsmsPerCluster`, but a file may name any number. */
 export const maxWitnesses = 256;
 
 /** A gap during which no other HSM had recorded a login by the time it ended. */

@@ -238,6 +238,17 @@ describe('a log group of which two thirds have expired @slow', () => {
       });
     }
 
+    it('does not believe the cache about events after one that CloudWatch still has', async () => {
+      await group.fillCache(nights);
+      group.retentionDays = 365;
+      group.goTo(30, 0);
+      const { stdout } = await runOnDisk(['checkpoint', logGroup, '--since', '2026-03-25']);
+      writeFileSync(group.pathOf('checkpoint.json'), stdout);
+      group.remove(first, 1, 2);
+      group.goTo(31, 0);
+      assertOutcome(await group.auditWithCache(), 1, /CloudWatch has lost 2 events of hsm-a+ /);
+    });
+
     it('reports old events that were removed while the retention was long', async () => {
       group.retentionDays = 365;
       await raiseAndWriteCheckpoint();

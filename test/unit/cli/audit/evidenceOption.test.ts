@@ -189,6 +189,14 @@ describe('audit --evidence @slow', () => {
       assert.equal((await verify()).code, 1);
     });
 
+    it('names a retention that was shortened beside that command', async () => {
+      group.retentionDays = 7;
+      group.goTo(22.5);
+      const { stderr } = await group.audit('--evidence', folder);
+      for (const text of [stderr, read('README.txt')])
+        assert.match(text, /retention was shortened from 10 days to 7 days\..* gives up the days/);
+    });
+
     it('gives up no day if the cache has every expired event', async () => {
       await group.fillCache([9, 18]);
       group.goTo(22);
