@@ -151,11 +151,13 @@ export class ClusterLoader implements LogLoader {
   /** Says what a range lacks: of the streams that a search shows, or of any. Undefined if it lacks nothing. */
   describeMissing(range = allTime, search?: Search): string | undefined {
     const unread = this.unreadBesideFailed(range, search);
-    const failed = this.unread(range, search).length > 0 ? this.streams.failed : [];
+    const unfetched = this.describeUnfetched(range);
+    const isAffected = unfetched.length > 0 || this.unread(range, search).length > 0;
+    const failed = isAffected ? this.streams.failed : [];
     const sentences = [
       ...(failed.length > 0 ? [failedStreamsSentence(failed)] : []),
       ...(unread.length > 0 ? [unreadSentence(unread)] : []),
-      ...this.describeUnfetched(range),
+      ...unfetched,
     ];
     return sentences.length > 0 ? sentences.join(' ') : undefined;
   }

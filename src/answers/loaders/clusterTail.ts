@@ -64,6 +64,7 @@ export async function followCluster(
       status.readAtMs = now;
       onStatus();
     },
+    onIncomplete: () => onBehind?.(true),
     clock,
     signal,
   });

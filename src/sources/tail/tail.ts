@@ -24,6 +24,8 @@ export interface TailOptions extends TailScope {
   readonly onState?: (state: TailState) => void;
   /** Called each time the tail has caught up with CloudWatch. */
   readonly onCurrent?: () => void;
+  /** Called in its place while a stream is left out, because its pages never end. */
+  readonly onIncomplete?: () => void;
   /** With `ordersBacklog`, called once when all of it has been yielded. */
   readonly onBacklogEnd?: () => void;
 }
@@ -338,7 +340,8 @@ class Tail {
   }
 
   private reportCurrent(): void {
-    if (!this.streams.hasSuspended) this.options.onCurrent?.();
+    if (this.streams.hasSuspended) this.options.onIncomplete?.();
+    else this.options.onCurrent?.();
   }
 
   private *emitOrHold(events: readonly TailedEvent[]): Generator<readonly TailedEvent[]> {

@@ -103,12 +103,11 @@ export class LiveSwitch {
   markIfFrozen(log: SourceLog): SourceLog {
     // An existing `contiguousPart` takes the loader's events, which are not frozen.
     if (this.shown !== this.frozen || log.contiguousPart !== undefined) return log;
+    const { lastRead } = this;
+    const from = lastRead === undefined ? this.pausedAtUsecs : msToUsecs(lastRead.serviceMs);
     const contiguousPart = (): SourceLog => ({
       ...log,
-      leftOut: [
-        ...(log.leftOut ?? []),
-        { cause: 'unfetched', from: this.pausedAtUsecs, to: Infinity },
-      ],
+      leftOut: [...(log.leftOut ?? []), { cause: 'unfetched', from, to: Infinity }],
       missing: l10n.t('Live was paused, so the events that arrived since then are left out.'),
     });
     return { ...log, contiguousPart };

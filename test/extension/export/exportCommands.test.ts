@@ -156,10 +156,10 @@ describe('exporting', () => {
   });
 
   /** Opens a new cluster with all but the last event, and waits until it can be exported. */
-  async function exploreCluster(): Promise<string> {
+  async function exploreCluster(toTab = (cluster: vscode.Uri) => cluster): Promise<string> {
     const group = `/aws/cloudhsm/cluster-refresh${Date.now()}`;
     endpoint.store.seed(group, stream, storedEvents.slice(0, -1));
-    await vscode.commands.executeCommand('vscode.open', clusterUri(connection, group));
+    await vscode.commands.executeCommand('vscode.open', toTab(clusterUri(connection, group)));
     stubPrompt('showErrorMessage', () => undefined);
     await until('it is exported', () => exportEvidence().then(Boolean, () => false));
     return group;
@@ -183,6 +183,23 @@ describe('exporting', () => {
     assert.deepEqual([source?.whole, source?.complete, source?.events], [true, true, count]);
   });
 
+  it('fetches the newest events for the evidence of a decoded text, and keeps its selection', async () => {
+    const group = await exploreCluster(decodedUri);
+    stubPrompt('showWarningMessage', () => undefined);
+    acceptQuestions();
+    const recover = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    try {
+      await vscode.commands.executeCommand('cloudhsm.reloadStream');
+    } finally {
+      recover();
+    }
+    endpoint.store.seed(group, stream, [{ ...storedEvents.at(-1)!, timestamp: Date.now() }]);
+    activeEditor().selection = new vscode.Selection(20, 0, 22, 5);
+    choose('The selection');
+    const { sources, selection } = await exportEvidence();
+    assert.deepEqual([sources[0]?.whole, sources[0]?.events, selection], [true, count, true]);
+  });
+
   it('does not call the rows of a paused Live whole', async () => {
     await exploreCluster();
     await vscode.commands.executeCommand('cloudhsm.resumeTail');
@@ -191,6 +208,11 @@ describe('exporting', () => {
     assert.deepEqual([sources[0]?.whole, sources[0]?.complete], [false, false]);
     assert.match(sources[0]?.missing ?? '', /^Live was paused/);
     assert.doesNotMatch(html, /The log has no gaps|main rules were not tested/);
+    // The events are old, but the tab has just read them.
+    assert.doesNotMatch(
+      html,
+      new RegExp(`Events after ${new Date(startMs).toISOString().slice(0, 10)}`),
+    );
   });
 
   it('writes no evidence if the user declines what it would hold', async () => {

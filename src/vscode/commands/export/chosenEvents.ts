@@ -9,6 +9,7 @@ import { toExportSource } from '../../export/exportSource';
 import { HumanError } from '../../../sources/humanError';
 import { getActiveLog, type ActiveLog, type ChosenEvents, type LogContext } from '../activeLog';
 import { LogSet } from '../../../answers/logSet/logSet';
+import type { SourceLog } from '../../decodedText/sourceLogs';
 import type { ExplorerTab } from '../../explorer/explorerTab';
 import { withCancellableProgress } from '../../ui/progress';
 import { pickItem } from '../../ui/prompts';
@@ -84,12 +85,18 @@ export async function getContiguousEvents(context: LogContext): Promise<ChosenEv
       'retry',
     );
   if (chosen.logs.every(({ contiguousPart }) => contiguousPart === undefined)) return chosen;
-  return {
-    ...chosen,
-    logs: chosen.logs.map((log) => log.contiguousPart?.() ?? log),
-    event: undefined,
-    selected: [],
-  };
+  return replaceLogs(
+    chosen,
+    chosen.logs.map((log) => log.contiguousPart?.() ?? log),
+  );
+}
+
+/** Keeps the cursor and the selection only if their rows are the same, because events were at most appended. */
+export function replaceLogs(chosen: ChosenEvents, logs: readonly SourceLog[]): ChosenEvents {
+  const hasSameRows = chosen.logs.every(
+    ({ log }, at) => logs[at]?.log.text.startsWith(log.text) === true,
+  );
+  return hasSameRows ? { ...chosen, logs } : { ...chosen, logs, event: undefined, selected: [] };
 }
 
 export interface ExportChoice {

@@ -2,18 +2,18 @@
 import * as vscode from 'vscode';
 import { searchOfTime } from '../../../log/search/searchText';
 import type { UsecsRange } from '../../../log/time/units';
-import { clusterUri, parseStreamScope } from '../../addresses/explorerAddress';
+import { clusterUri, parseExplorerUri, parseStreamScope } from '../../addresses/explorerAddress';
 import { pickItem } from '../../ui/prompts';
 import type { ChosenEvents } from '../activeLog';
 import type { CommandContext } from '../context';
-import { loadWholeCluster } from '../record/activeRecord';
+import { loadCluster } from '../record/activeRecord';
 import {
   stateKeyFor,
   activeLogUri,
   findStoredOrigins,
   type LogOrigins,
 } from '../record/logOrigins';
-import { getChosenEvents, getContiguousEvents, waitForEvents } from './chosenEvents';
+import { getChosenEvents, getContiguousEvents, replaceLogs, waitForEvents } from './chosenEvents';
 
 interface LastPeriod {
   readonly name: string;
@@ -51,7 +51,7 @@ export async function askForEvidenceEvents(
   const last = stored && context.globalState.get<LastPeriod>(stateKeyFor(stored, lastPeriodKey));
   const isPart = displayed.logs.some(({ contiguousPart }) => contiguousPart !== undefined);
   if (last === undefined || (last.search === displayed.address.search && !isPart))
-    return getContiguousEvents(context);
+    return getNewestEvents(context);
   const tab = explorer?.document;
   const isOfStreams = tab !== undefined && parseStreamScope(tab.uri) !== undefined;
   const reportItem = {
@@ -65,15 +65,25 @@ export async function askForEvidenceEvents(
   const choice = await pickItem(items, {
     title: vscode.l10n.t('Export evidence of which period?'),
   });
-  if (choice !== reportItem) return choice && getContiguousEvents(context);
+  if (choice !== reportItem) return choice && getNewestEvents(context);
   const logs =
     explored?.kind === 'cluster'
-      ? await loadWholeCluster(context, clusterUri(explored.connection, explored.logGroup))
-      : (await getContiguousEvents(context)).logs;
+      ? await loadCluster(context, clusterUri(explored.connection, explored.logGroup))
+      : (await getNewestEvents(context)).logs;
   return {
     address: { ...displayed.address, search: last.search },
     logs,
     event: undefined,
     selected: [],
   };
+}
+
+/** The events of the active tab. A decoded text of a cluster may be hours old, so its new events are fetched. */
+async function getNewestEvents(context: CommandContext): Promise<ChosenEvents> {
+  const shown = await getContiguousEvents(context);
+  const { sources, search } = shown.address;
+  const [source, other] = context.activeExplorer() === undefined ? sources : [];
+  if (source === undefined || other !== undefined || parseExplorerUri(source)?.kind !== 'cluster')
+    return shown;
+  return replaceLogs(shown, await loadCluster(context, source, search));
 }

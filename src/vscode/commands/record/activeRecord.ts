@@ -31,7 +31,7 @@ export async function replayActiveLogs(
   cluster?: vscode.Uri,
 ): Promise<ReplayedLogs> {
   const activeLogs = cluster
-    ? await loadWholeCluster(context, cluster)
+    ? await loadCluster(context, cluster)
     : (await getContiguousEvents(context)).logs;
   const address = cluster && parseExplorerUri(cluster);
   const isEmpty = activeLogs.every(({ log, missing }) => log.content.length === 0 && !missing);
@@ -53,13 +53,23 @@ export async function replayActiveLogs(
   });
 }
 
-/** Reads all of a cluster, whatever part of it its tab holds. */
-export function loadWholeCluster(
+/**
+ * Reads a cluster up to its newest events.
+ * @param search limits it to what a tab with this search reads. Otherwise it reads all, whatever part its tab holds
+ */
+export function loadCluster(
   { explorers }: CommandContext,
   source: vscode.Uri,
+  search?: string,
 ): Promise<readonly SourceLog[]> {
   return withCancellableProgress(vscode.l10n.t('Reading the cluster’s logs'), async (signal) => {
-    const request = { source, search: '', isTail: false, isWhole: true, changed: () => undefined };
+    const request = {
+      source,
+      search: search ?? '',
+      isTail: false,
+      isWhole: search === undefined,
+      changed: () => undefined,
+    };
     const held = await (await explorers()).hold(request);
     try {
       signal.throwIfAborted();

@@ -15,6 +15,7 @@ import type { Clock } from '../../../../src/sources/clock';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { LogStream, StoredEvent } from '../../../../src/sources/model/logGroup';
 import type { LogSource } from '../../../../src/sources/model/logSource';
+import { EndlessPagesError } from '../../../../src/sources/pageGuard';
 import { ClusterTab, numberedEvents } from '../../../fixtures/clusterTab';
 import { MemorySource } from '../../sources/fetch/memorySource';
 import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchCache';
@@ -235,6 +236,7 @@ describe('a cluster’s tab whose fetch fails @slow', () => {
     refuse = (name) => (name === added.name ? expired : undefined);
     await assert.rejects(tab.read(), expired);
     assertBehind();
+    assert.match(tab.logs.describeMissing() ?? '', /^The log of hsm-newa+ could not be read/);
     assert.deepEqual(
       audit().incidents.filter((one) => incidents.includes(one)),
       incidents,
@@ -261,6 +263,16 @@ describe('a cluster’s tab whose fetch fails @slow', () => {
       refuse = () => undefined;
       await waitFor(() => !isBehind());
       assertCurrent();
+      stop.abort();
+      await ended;
+    });
+
+    it('is behind while it leaves out a stream whose pages never end', async () => {
+      await tab.read();
+      refuse = (name) => (name === denied ? new EndlessPagesError('GetLogEvents', 100) : undefined);
+      const { stop, ended, waitFor } = follow();
+      await waitFor(isBehind);
+      assertBehind();
       stop.abort();
       await ended;
     });
