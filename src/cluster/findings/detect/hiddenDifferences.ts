@@ -3,6 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { formatNames, joinSentences } from '../../phrases';
 import { wouldShow } from '../../record/lostUsers';
 import { copyDelayUsecs } from '../../record/tables/copies';
+import type { Hsm } from '../../record/tables/hsms';
 import { isOnHsm, lastMomentWithHsmUsecs } from '../../record/tables/presence';
 import type { UserEntry } from '../../record/tables/users';
 import { distinct } from '../../series';
@@ -29,8 +30,22 @@ export function findUndecidedUsers(facts: RecordFacts): readonly UserEntry[] {
     if (!hasHoleSince(facts, lastChangeUsecs(user, time))) return false;
     const isHeld = hsms.some((hsm) => isOnHsm(user, hsm, time));
     const isLacking = hsms.some((hsm) => !isOnHsm(user, hsm, time) && wouldShow(hsm, user, time));
-    const mayDiffer = (isHeld && isLacking) || hsms.some((hsm) => user.assumedOn.has(hsm));
+    const isUnknown = (hsm: Hsm): boolean =>
+      user.assumedOn.has(hsm) || mayHideRestore(facts, user, hsm, time);
+    const mayDiffer = (isHeld && isLacking) || hsms.some(isUnknown);
     return mayDiffer && !isUserMissing(facts, user, time);
+  });
+}
+
+/** Whether an HSM may have joined in a hole, so that nothing shows if its backup had a user. */
+function mayHideRestore(facts: RecordFacts, user: UserEntry, hsm: Hsm, time: number): boolean {
+  if (wouldShow(hsm, user, time) || isOnHsm(user, hsm, time)) return false;
+  const changed = lastChangeUsecs(user, time);
+  if (!facts.blind.hasHole(changed, hsm.firstUsecs)) return false;
+  // The backup may be that of an HSM which has ended since.
+  return facts.record.hsms.some((source) => {
+    const last = lastMomentWithHsmUsecs([source], time);
+    return last >= changed && isOnHsm(user, source, last);
   });
 }
 

@@ -8,7 +8,7 @@ import {
 import { listUntestedReasons, type Verdict } from '../../../../../src/cluster/findings/verdict';
 import { daySeconds } from '../../../../../src/log/time/units';
 import type { Scope } from './contexts';
-import { atDay, audit, type Days, logins, withGap, withRestart } from './lapsedLogs';
+import { atDay, audit, type Days, logins, lost, withGap, withRestart } from './lapsedLogs';
 import type { Script } from './scripts';
 
 const lapse: Days = [10, 16];
@@ -117,6 +117,29 @@ describe('the alert about a user on some HSMs, after a lapse @slow', () => {
     assert.deepEqual(alerts([created], auditAfterLapse([created], {}, withRestart('b', lapse))), [
       'kept: old',
     ]);
+  });
+
+  /** The second HSM ends after the lapse, in which a third has joined. */
+  const auditReplaced = (changes: Script) => {
+    const end = `${17 * daySeconds} b 0.1 END_MARKER_OPCODE`;
+    const ofB = [logins('b', [0, 10]), lost('b', lapse), logins('b', [16, 17]), end];
+    return auditAfterLapse(changes, {}, [...ofB, lost('c', [15, 16]), logins('c', [16, 30])]);
+  };
+  for (const [what, before] of Object.entries({
+    'only the old HSM has': created,
+    'only the old HSM has kept': [
+      ...change(3, 'ab', 'CREATE_USER old'),
+      ...change(5, 'b', 'DELETE_USER old'),
+    ],
+    'only the replaced HSM had kept': deleted,
+  }))
+    it(`stays if an HSM was replaced in it, for a user that ${what}`, () => {
+      assert.deepEqual(alerts([before], auditReplaced([before])), ['kept: old']);
+    });
+
+  it('leaves if an HSM was replaced in it, for a user that no HSM had any more', () => {
+    const repair = change(7, 'a', 'DELETE_USER old');
+    assert.deepEqual(alerts([created], auditReplaced([created, repair])), []);
   });
 
   it('stays for a user whose creation has expired', () => {
