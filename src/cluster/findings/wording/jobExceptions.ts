@@ -3,7 +3,7 @@ import * as l10n from '@vscode/l10n';
 import { groupBy } from '../../../log/collections/maps';
 import { indentedJson } from '../../../log/export/jsonText';
 import { formatUtcDay } from '../../../log/time/moments';
-import { dayUsecs, hourUsecs } from '../../../log/time/units';
+import { dayUsecs, hourUsecs, minuteUsecs } from '../../../log/time/units';
 import { formatLength, joinSentences } from '../../phrases';
 import {
   byTime,
@@ -13,17 +13,21 @@ import {
   itemTimesUsecs,
   lengthOf,
   longestPause,
+  splitRuns,
   startUsecsOf,
 } from '../../series';
 import type { AuditContext } from '../activity/auditContext';
 import type { ActionRow } from '../activity/tables/actionTable';
+import { actsOf } from '../detect/finding';
 import { listRepeatable } from '../incidents/repeatedCommands';
-import { isSerious } from '../rules/rule';
+import { isRule, isSerious } from '../rules/rule';
 import type { Where } from '../rules/values';
 import { buildWhere, type DescribedFinding } from './describedFinding';
 
-/** A job that works all the time has sent at least this many commands. */
-const minCommands = 10;
+/** A job that works all the time has worked in this many spells of this length. A dump of many keys is only one. */
+const minSpells = { count: 10, lengthUsecs: 3 * minuteUsecs };
+/** Once it has worked in this many separate hours, a long pause is taken for an outage. */
+const minHoursWithOutage = 12;
 /** A job that rests between its runs has run on this many days, and for this long. Anything less may be a theft in instalments. */
 const minRecurrence = { days: 3, lengthUsecs: 48 * hourUsecs };
 /** An exception for a job with more keys or users than this does not name them. */
@@ -35,6 +39,16 @@ export function describeJobExceptions(
   findings: readonly DescribedFinding[],
   context: AuditContext,
 ): string {
+  const isBreakIn = findings.some(({ rule }) =>
+    isRule(rule, 'login-after-failures', 'refused-logins', 'password-spray', 'deleted-user-login'),
+  );
+  if (isBreakIn) return '';
+  // An admin can take over an account, with its keys, by resetting its password.
+  const resetUsers = new Set(
+    findings
+      .flatMap(({ plain }) => actsOf(plain))
+      .flatMap((row) => (row.verb === 'resetPassword' && !row.isOnOwnNewUser ? row.user : [])),
+  );
   const commands = findings
     .filter(({ level }) => isSerious(level))
     .flatMap(({ rule, plain }) =>
@@ -49,7 +63,7 @@ export function describeJobExceptions(
       job.map(({ row }) => row),
       ({ event }) => event,
     ).toSorted(byTime);
-    if (context.isRegular(itemTimesUsecs(rows))) return [];
+    if (resetUsers.has(job[0].row.by) || context.isRegular(itemTimesUsecs(rows))) return [];
     const where = matchConstantJob(rows, context) ?? matchRecurringJob(rows, context);
     if (where === undefined || !namesSenderAndTargets(where, rows)) return [];
     const since = formatUtcDay(startUsecsOf(rows));
@@ -74,8 +88,11 @@ export function describeJobExceptions(
 function matchConstantJob(rows: readonly ActionRow[], context: AuditContext): Where | undefined {
   const { occasionPause } = context.thresholds;
   const length = lengthOf(rows);
-  if (rows.length < minCommands || length < occasionPause / 2) return undefined;
-  const isEven = 4 * longestPause(itemTimesUsecs(rows)) <= length;
+  const spells = splitRuns(rows, Infinity, minSpells.lengthUsecs);
+  if (spells.length < minSpells.count || length < occasionPause / 2) return undefined;
+  const hours = splitRuns(rows, Infinity, hourUsecs);
+  const isEven =
+    hours.length >= minHoursWithOutage || 4 * longestPause(itemTimesUsecs(rows)) <= length;
   const usualPause = Math.max(occasionPause, (2 * length) / rows.length);
   if (!isEven || context.facts.endUsecs - endUsecsOf(rows) > usualPause) return undefined;
   return buildJobWhere(rows, (uses) => 4 * lengthOf(uses) > length);

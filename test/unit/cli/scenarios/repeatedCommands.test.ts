@@ -217,7 +217,30 @@ describe('the incident of a new job', () => {
     assert.equal(await exitCodeWith(exception, [...nightly, ...theft]), 1);
   });
 
+  it('names one for a job that works all the time, but had an outage', async () => {
+    const commands = exportsEvery(10 * minute, 168).toSpliced(41, 54);
+    assert.equal(await exitCodeWith(await exceptionIn(commands), commands), 0);
+  });
+
+  const byAdmin = (command: string) => [
+    ...onBothHsms(startSecond - 5 * minute, '902.1 LOGIN admin'),
+    ...onBothHsms(startSecond - 4 * minute, `902.1 ${command}`),
+  ];
+  const guesses = [90, 85, 80].flatMap((ago) =>
+    onBothHsms(startSecond - ago, '900.1 LOGIN app !163'),
+  );
+
+  it('names one for a job with a new account', async () => {
+    const commands = [...byAdmin('CREATE_USER dr'), ...nightly];
+    const login = onBothHsms(startSecond - 30, '903.1 LOGIN dr');
+    const ofNewUser = commands.map((line) => line.replace('900.1', '903.1'));
+    assert.match((await exceptionIn([...login, ...ofNewUser])) ?? '', /"by": "dr"/);
+  });
+
   for (const [what, commands] of Object.entries({
+    'nightly bursts after wrong passwords': [...guesses, ...nightly],
+    'nightly bursts after a password reset': [...byAdmin('CHANGE_PSWD app'), ...nightly],
+    'five bursts in two hours': runsAt([0, 0.5, 1, 1.5, 2]),
     'three bursts within 48 hours': runsAt([13, 25, 39]),
     'steady exports of ever other keys': exportsEvery(
       20 * minute,
