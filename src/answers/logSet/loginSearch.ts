@@ -8,11 +8,13 @@ import { dayMs, type MsRange } from '../../log/time/units';
 import { systemClock } from '../../sources/clock';
 import type { RangeRequest } from '../../sources/fetch/orderedFetch';
 import type { UnreadRange } from '../../sources/fetch/rangeFetch';
+import { maxLateMs } from '../../sources/fetch/refetchPlan';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import { HumanError } from '../../sources/humanError';
-import type { StreamName } from '../../sources/model/logGroup';
+import type { KnownStream } from '../../sources/model/logGroup';
 import {
   type FoundPage,
+  lookUpStream,
   newestFirstSinceMs,
   type SearchOptions,
 } from '../../sources/model/logSource';
@@ -35,7 +37,7 @@ const maxPages = 1000;
 
 /** A boot of an HSM, as the period shows it. */
 export interface BootStart {
-  readonly stream: StreamName;
+  readonly stream: KnownStream;
   readonly rebootCounter: bigint | undefined;
   /** That of its first event in the period. */
   readonly firstSequence: number;
@@ -68,8 +70,8 @@ export class LoginSearch {
   readonly givenUp = new Set<ExactNumber>();
   /** What CloudWatch failed to search. That ends all searches. */
   unread: UnreadRange | undefined;
-  /** The time of the latest event of an earlier boot, Unix ms. No login outlasts a restart. */
-  private earlierBootMs = 0;
+  /** No login before this time matters: the stream has no older event, or the HSM has restarted since. Unix ms. */
+  private earliestMs = 0;
   /** Whether a page has shown that the newest events come first. Emulators may ignore the direction. */
   private isOrderKnown = false;
 
@@ -79,9 +81,20 @@ export class LoginSearch {
   ) {}
 
   async find(connections: readonly ExactNumber[]): Promise<void> {
+    if (connections.length === 0) return;
+    this.earliestMs ||= await this.findStreamStartMs();
     let digits = sessionDigits;
     while (groupByPrefix(connections, digits).size > maxSearches) digits++;
     await this.searchTogether(connections, digits, this.request.range.from);
+  }
+
+  /** The earliest time that an event of the stream can have. It can be dated before the stream was created. */
+  private async findStreamStartMs(): Promise<number> {
+    const { source, signal } = this.request;
+    const { stream } = this.boot;
+    const { creationTime = 0, firstEventTime = creationTime } =
+      stream.creationTime === undefined ? await lookUpStream(source, stream, signal) : stream;
+    return Math.max(0, Math.min(creationTime, firstEventTime) - maxLateMs);
   }
 
   /** Searches for neighbouring connections together. Where others get in the way, it goes on with longer prefixes. */
@@ -161,7 +174,7 @@ export class LoginSearch {
 
   /** Nothing before this time can change who was logged in on a connection. Unix ms. */
   private floorOf(connection: ExactNumber): number {
-    return Math.max(this.earlierBootMs, this.changes.get(connection)?.entry.event.timestamp ?? 0);
+    return Math.max(this.earliestMs, this.changes.get(connection)?.entry.event.timestamp ?? 0);
   }
 
   /** The connections whose last change may still lie before a time. */
@@ -221,7 +234,7 @@ export class LoginSearch {
       if (entry === undefined || session === undefined) continue;
       const connection = connectionOfSession(session);
       if ((table.rebootCounter(row) ?? rebootCounter) < rebootCounter) {
-        this.earlierBootMs = Math.max(this.earlierBootMs, entry.event.timestamp);
+        this.earliestMs = Math.max(this.earliestMs, entry.event.timestamp);
       } else if (wanted.has(connection) && changesLogin(facts)) {
         const known = this.changes.get(connection)?.entry;
         if (known !== undefined && compareEvents(known.event, entry.event) > 0) continue;

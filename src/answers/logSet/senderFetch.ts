@@ -15,6 +15,7 @@ import type { UnreadRange } from '../../sources/fetch/rangeFetch';
 import type { StreamEvent } from '../../sources/fetch/streamMerge';
 import { ScratchFile } from '../../sources/files/scratchFile';
 import { compareEvents } from '../../sources/model/storedEvents';
+import type { EventBatch } from '../input/eventBatch';
 import { indexFetchedEvents } from '../input/fetchedBatch';
 import { buildNameTests, searchedLogOf } from '../input/searchedNames';
 import { EarlierLogins } from './earlierLogins';
@@ -85,7 +86,7 @@ export class SenderFetch {
     const sizes: number[] = [];
     try {
       for await (const entries of this.fetch({ range, last: undefined })) {
-        earlier.observe(entries, who.attribute(logs.period, indexFetchedEvents(entries)));
+        earlier.observe(entries, who.attribute(logs.period, this.index(entries)));
         const bytes = serialize(entries);
         held.append(bytes);
         sizes.push(bytes.length);
@@ -117,6 +118,13 @@ export class SenderFetch {
     }
   }
 
+  /** Indexes events, and notes the user names in them. */
+  private index(entries: readonly StreamEvent[]): EventBatch {
+    const batch = indexFetchedEvents(entries);
+    this.unknown.names.areIn(batch.table);
+    return batch;
+  }
+
   /** Adds the logins. After a recent one of a searched user, it adds the events since, because a gap could hide another login. */
   private async addHistory(
     who: SenderAttribution,
@@ -136,8 +144,8 @@ export class SenderFetch {
     const isOld = ({ entry }: LoginChange): boolean => !read.has(entry.event.message);
     this.hasOldLogin ||= searched.some(isOld);
     const old = changes.filter(isOld).map(({ entry }) => entry);
-    who.addExcerpt(logs.logins, indexFetchedEvents(old.toSorted(byTime)));
-    who.attribute(logs.beforePeriod, indexFetchedEvents(recent.toSorted(byTime)));
+    who.addExcerpt(logs.logins, this.index(old.toSorted(byTime)));
+    who.attribute(logs.beforePeriod, this.index(recent.toSorted(byTime)));
   }
 
   /** Reads the events since a recent login. Another HSM can be far busier, so only its last ones are read. */

@@ -2,11 +2,13 @@ import { needsLogin } from '../../cluster/describe/describeSender';
 import { memoize } from '../../log/collections/maps';
 import type { Steps } from '../../log/collections/slices';
 import { findMatchingRows } from '../../log/search/matchingRows';
-import type { Search } from '../../log/search/search';
+import { type Search, searchesForUser } from '../../log/search/search';
 import { searchesForSender, withAnySender } from '../../log/search/senderTerms';
 import type { SearchedLog } from '../../log/search/termPredicates';
+import type { EventTable } from '../../log/table/eventTable';
 import { pluralise } from '../../log/text/quantities';
 import { toSearchedLog } from '../input/namedLog';
+import { SearchedNames } from '../input/searchedNames';
 import type { LogSet } from './logSet';
 
 /** Counts the events that a search for a user leaves out, although they could match if their sender were known. */
@@ -15,13 +17,22 @@ export class UnknownSenders {
   /** Undefined if the search asks for no sender. */
   private readonly widened: Search | undefined;
 
-  constructor(private readonly search: Search) {
+  /** @param names should have seen the whole log, because a name can occur after the events to count */
+  constructor(
+    private readonly search: Search,
+    readonly names = new SearchedNames(search),
+  ) {
     this.widened = searchesForSender(search) ? withAnySender(search) : undefined;
+  }
+
+  /** Whether to count. A plain word stands for a user only if some name in the log contains it. */
+  appliesTo(table: EventTable): boolean {
+    return this.widened !== undefined && (searchesForUser(this.search) || this.names.areIn(table));
   }
 
   observe(log: SearchedLog): void {
     const { table, by } = log;
-    if (this.widened === undefined || by === undefined) return;
+    if (this.widened === undefined || by === undefined || !this.appliesTo(table)) return;
     const isSentByUser = memoize(needsLogin);
     const unknown = findMatchingRows(this.widened, log).filter(
       (row) =>
@@ -52,6 +63,7 @@ export class UnknownSenders {
 /** The notes of `UnknownSenders` for logs that are held whole. */
 export function* describeUnknownSenders(set: LogSet, search: Search): Steps<readonly string[]> {
   const unknown = new UnknownSenders(search);
+  if (!set.logs.some(({ log }) => unknown.appliesTo(log.table))) return [];
   const senders = yield* set.senders();
   for (const [number, log] of set.logs.entries()) {
     unknown.observe({

@@ -30,7 +30,7 @@ export async function fetchAndPrint(
 ): Promise<CommandResult> {
   const now = systemClock.nowMs();
   const query = buildSearchQuery(args);
-  const bySender = findSenderSearch(query);
+  const bySender = findSenderSearch(args);
   printNote(io, ...searchWarnings(args, { readsAll: true }));
   const { source, cluster, range, printer } = await resolveEventRequest(args, io, now, signal, {
     sinceMs: Math.max(0, now - lookbackMs),

@@ -53,7 +53,7 @@ export const fetchCommand: CliCommand = {
 function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandResult> {
   const query = buildSearchQuery(args);
   // Filtering on the server transfers less.
-  return buildFilterPattern(query) !== '' && findSenderSearch(query) === undefined
+  return buildFilterPattern(query) !== '' && findSenderSearch(args) === undefined
     ? searchAndPrint(args, io, signal, Infinity)
     : fetchAndPrint(args, io, signal);
 }

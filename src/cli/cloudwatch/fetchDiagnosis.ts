@@ -36,14 +36,18 @@ export class FetchDiagnosis {
 
   /**
    * @param isWhole whether the whole time range was read
-   * @param lacksSenders whether some senders were not looked up, so that a user may only seem to have no events
+   * @param lacksSenders whether some senders were not looked up
    * @returns empty if there is nothing to say
    */
   conclude(isWhole: boolean, lacksSenders: boolean, io: Pick<Io, 'status'>): string {
     const { diagnoser, tally } = this;
-    const tested =
-      isWhole && !(lacksSenders && diagnoser.hasUnmatchedSender) ? 'fetched' : 'too little';
-    const context: DiagnosisContext = { tested, content: 'events', isScript: isScript(io) };
+    const tested = isWhole ? 'fetched' : 'too little';
+    const context: DiagnosisContext = {
+      tested,
+      content: 'events',
+      isScript: isScript(io),
+      lacksSenders,
+    };
     const proposals = diagnoser.propose(() => tally.values, context);
     return formatWhereDiagnosis(diagnoser.conclude(proposals, undefined, context));
   }

@@ -86,7 +86,7 @@ function run(args: CommandArgs, io: Io, signal: AbortSignal): Promise<CommandRes
   const query = buildSearchQuery(args);
   const lookbackMs = tailCount(args) === undefined ? defaultLookbackMs : Infinity;
   // Only CloudWatch can apply a filter pattern.
-  return findSenderSearch(query) === undefined || query.pattern !== undefined
+  return findSenderSearch(args) === undefined || query.pattern !== undefined
     ? searchAndPrint(args, io, signal, lookbackMs)
     : fetchAndPrint(args, io, signal, lookbackMs);
 }

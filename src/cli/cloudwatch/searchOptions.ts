@@ -2,7 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { categoryOf } from '../../log/event/category';
 import { formatAnyOfTerm } from '../../log/search/searchText';
 import { allTimes } from '../../log/search/searchTimes';
-import { noSearch, type Search, searchesForUser, termOf } from '../../log/search/search';
+import { noSearch, type Search, searchesForUser, termOf, usesField } from '../../log/search/search';
 import { dependsOnSenders } from '../../log/search/senderTerms';
 import { findsOnlyLogins } from '../../log/cloudwatchSearch/searchCommands';
 import {
@@ -125,12 +125,17 @@ export function buildSearchQuery(args: CommandArgs): SearchQuery {
 }
 
 /** The terms of the options and of `--where`, if the result depends on who sent a command. A login names its sender itself. */
-export function findSenderSearch({ filter, where, text }: SearchQuery): Search | undefined {
+export function findSenderSearch(args: CommandArgs): Search | undefined {
+  const { filter, where, text } = buildSearchQuery(args);
   const texts = text ? [termOf({ kind: 'text', text })] : [];
   const terms = [...(filter?.terms ?? []), ...(where?.terms ?? []), ...texts];
-  return dependsOnSenders({ terms }) && !findsOnlyLogins(terms)
-    ? { ...noSearch, terms }
-    : undefined;
+  // Reading a whole period for a word that may be no name is not worth it if CloudWatch can filter by text, or for a client's log.
+  const isOfCluster = parseGroupOperand(args.operands[0] ?? '').name.startsWith('cluster-');
+  const asksForSender =
+    isOfCluster && text === undefined
+      ? dependsOnSenders({ terms })
+      : usesField({ terms }, 'by', 'user');
+  return asksForSender && !findsOnlyLogins(terms) ? { ...noSearch, terms } : undefined;
 }
 
 /**
@@ -144,7 +149,7 @@ export function searchWarnings(args: CommandArgs, { readsAll = false } = {}): re
   const query = buildSearchQuery(args);
   const { where } = query;
   const notes = [...opcodes, ...clientLogNotes(args, query)];
-  const bySender = findSenderSearch(query);
+  const bySender = findSenderSearch(args);
   if (!readsAll && bySender !== undefined && searchesForUser(bySender))
     notes.push(
       l10n.t(

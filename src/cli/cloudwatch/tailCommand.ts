@@ -79,7 +79,7 @@ export const tailCommand: CliCommand = {
 };
 
 function validateNoSender(args: CommandArgs): string | undefined {
-  const search = findSenderSearch(buildSearchQuery(args));
+  const search = findSenderSearch(args);
   if (search === undefined || !usesField(search, 'by')) return undefined;
   return l10n.t(
     'by: needs earlier logins, which “tail” does not read. Use “fetch” with --since, or user: for the events that name the user',

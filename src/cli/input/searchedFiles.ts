@@ -43,7 +43,7 @@ export class SearchedFiles {
     private readonly showsWho: boolean,
   ) {
     this.unfinished = new Set(files);
-    this.unknown = new UnknownSenders(search);
+    this.unknown = new UnknownSenders(search, names);
     this.diagnosis = new BatchDiagnosis(search, files, named, (asked, batch, file, first) => {
       if (batch.client !== undefined) return { count: batch.select(asked).length };
       const log = replayedLog(asked, batch, file, first, true);

@@ -61,7 +61,7 @@ export function buildFilterPattern(query: SearchQuery): string {
   const { filter, text, pattern, where, mayMissEvents = false } = query;
   if (pattern !== undefined) return pattern;
   const isOfLogins = findsOnlyLogins([...(filter?.terms ?? []), ...(where?.terms ?? [])]);
-  // A failed login prints the name as it was typed, and a search for logins has a pattern without it.
+  // A search for logins never sends a name: a failed login can print it in any case, and the opcode already narrows the search.
   const sent = { names: mayMissEvents && !isOfLogins, failedWord: mayMissEvents };
   const kinds = [
     ...termsOf(filter?.terms ?? [], sent),

@@ -49,6 +49,8 @@ export interface DiagnosisContext {
   readonly content: 'events' | 'client lines' | 'both';
   /** Beside results, a script hears only of likely slips. */
   readonly isScript: boolean;
+  /** Whether some senders were not looked up, so that a user may only seem to have no events. */
+  readonly lacksSenders?: boolean;
 }
 
 /** Each costs a search of all events. */
@@ -89,11 +91,6 @@ export class SearchDiagnoser {
   /** Whether there may still be something to say. Once false, it stays so. */
   get hasDoubts(): boolean {
     return this.isSuspect || findOutcomeWords(this.parts).length > 0;
-  }
-
-  /** Whether a term that can match a sender has matched nothing so far. */
-  get hasUnmatchedSender(): boolean {
-    return this.unmatched.some(({ alone }) => dependsOnSenders(alone));
   }
 
   private get isSuspect(): boolean {
@@ -267,6 +264,12 @@ export class SearchDiagnoser {
   private unmatchedMessage(parts: readonly SearchPart[], context: DiagnosisContext): string {
     const names = this.withScope(nameParts(parts));
     if (context.tested === 'too little') return l10n.t('Perhaps nothing matches {0}.', names);
+    const isSure = ({ typed }: SearchPart): boolean => !dependsOnSenders(this.parse(typed));
+    if (context.lacksSenders === true && !parts.every(isSure)) {
+      return parts.some(isSure)
+        ? this.unmatchedMessage(parts.filter(isSure), context)
+        : l10n.t('No event whose sender was looked up matches {0}.', names);
+    }
     const areExcluded = parts.every(({ node }) => node.isNot);
     if (this.found === 0 && this.isUnmatchedToBlame && !areExcluded)
       return noMatchMessage(names, context);

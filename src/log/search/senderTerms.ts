@@ -11,6 +11,9 @@ import { outcomeNamed, parseTypedNumber } from './valueMatching';
 const partOfName = /^(?!CN_|RET_)[\w*]{1,31}$/i;
 /** These describe commands too, but many users are named with them. */
 const commonInNames = /^(?:admin|app|crypto|user)$/i;
+/** People describe commands and failures with these words too, although the reference may not. */
+const everydayWords =
+  'del deletion gen creation remove cert attr err error fail failure refuse deny denied reject wrong invalid lock lockout';
 
 /** Whether an inferred sender can match. A number, an outcome or a word that only describes commands is not taken for a name. */
 export function asksForSender(wanted: TermCondition): boolean {
@@ -21,10 +24,17 @@ export function asksForSender(wanted: TermCondition): boolean {
   return commonInNames.test(word) || word.includes('*') || !describesCommands(word);
 }
 
-/** Only whole words and their stems count: `delet` describes a deletion, but `tom` is no tombstone. */
+/** Only whole words, their stems and their inflections count: `delet` and `deletes` describe a deletion, but `tom` is no tombstone. */
 function describesCommands(word: string): boolean {
-  const asWord = new RegExp(String.raw`(?<![a-z\d])${word}(?:e|e?d)?(?![a-z\d])`, 'i');
+  const stem = word.replace(/(?<=\w{3})(?:e?s|ed|ing)$/i, '');
+  // An ending can double a consonant, as in `wrapped`.
+  const forms = stem === word ? [word] : [word, stem, stem.replace(/(\w)\1$/, '$1')];
+  const asWord = new RegExp(
+    String.raw`(?<![a-z\d])(?:${forms.join('|')})(?:e|e?d)?(?![a-z\d])`,
+    'i',
+  );
   const texts = [
+    everydayWords,
     ...opcodes.flatMap((one) => [one.name, one.category, one.short, one.done, one.failed]),
     ...opcodes.map(({ formerly }) => formerly),
     ...certificateOperations.flatMap(({ name, short, done }) => [name, short, done]),

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { dayMs } from '../../../../src/log/time/units';
 import type { Endpoint } from '../../../endpoint/server';
 import { applications, randomCluster } from '../../../fixtures/cluster/randomCluster';
 import { scriptedTexts, scriptStartUsecs } from '../../../fixtures/cluster/scriptedLog';
@@ -161,7 +162,7 @@ describe('a search by sender in CloudWatch', () => {
       `${first + at / 2 + 0.1} a ${connection}.1 APP_FINALIZE resize`,
     ]).flat();
 
-  const searches = (): readonly { filterPattern?: string; limit?: number }[] =>
+  const searches = (): readonly { filterPattern?: string; limit?: number; startTime?: number }[] =>
     endpoint.requests.flatMap(({ operation, input }) =>
       operation === 'FilterLogEvents' ? [input as object] : [],
     );
@@ -211,7 +212,25 @@ describe('a search by sender in CloudWatch', () => {
     const where = 'by:alice opcode:CN_DESTROY_OBJECT';
     const { stderr } = await find('search', '--where', where, ...period);
     assert.deepEqual(searches(), []);
-    assert.match(stderr, /No event matches\./);
+    assert.match(stderr, /No event whose sender was looked up matches “by:alice”\./);
+    const slip = await find('search', '--where', 'by:alice key:99', ...period);
+    assert.match(slip.stderr, /No event that was fetched matches “key:99”\./);
+  });
+
+  it('looks for an expired login no further back than the stream can have events', async () => {
+    seedScript('0 a 1.1 -', '1 a 2.1 WRAP_KEY 8', '9001 a 1.1 WRAP_KEY 8');
+    await find('search', '--where', 'by:alice', ...period);
+    const [stream = ''] = scriptedTexts(['0 a 1.1 LOGIN alice']).keys();
+    await find('search', '--where', 'by:alice', '--stream', stream, ...period);
+    const floorMs = scriptStartUsecs / 1000 + 1000 - 14 * dayMs;
+    const starts = searches().map(({ startTime }) => startTime);
+    assert.deepEqual(starts, [floorMs, floorMs]);
+  });
+
+  it('lets CloudWatch filter by --text beside a plain word', async () => {
+    seedScript('0 a 1.1 LOGIN alice', '9001 a 1.1 WRAP_KEY 8');
+    await find('search', '--text', 'CKR_DEVICE_ERROR', '--where', 'keepalive', ...period);
+    assert.equal(searches()[0]?.filterPattern, '"CKR_DEVICE_ERROR"');
   });
 
   it('asks for the logins of an HSM that can vouch for a gap in the period @slow', async () => {
@@ -240,7 +259,8 @@ describe('a search by sender in CloudWatch', () => {
         return /(\d+) events? could match/.exec(stderr)?.[1];
       };
       assert.equal(await countFor('by:alice'), '4');
-      assert.equal(await countFor('alice opcode:CN_WRAP_KEY'), '3');
+      assert.equal(await countFor('bo opcode:CN_WRAP_KEY'), '3');
+      assert.equal(await countFor('nosuchword'), undefined);
       assert.equal(await countFor('by:alice OR opcode:CN_WRAP_KEY'), '1');
       assert.equal(await countFor('-by:alice'), undefined);
     });
@@ -286,4 +306,15 @@ describe('a search by sender in CloudWatch', () => {
       assert.ok(count > 0);
     });
   }
+});
+
+describe('a plain word in a log group that is not a cluster’s', () => {
+  let endpoint: Endpoint;
+  const { run } = useGroupEndpoint('/app/client', (one) => (endpoint = one));
+
+  it('does not make the search read every event', async () => {
+    endpoint.store.seed('/app/client', 'web', [{ timestamp: Date.now(), message: 'keepalive' }]);
+    const { stderr } = await run(['search', '--failed', '--where', 'keepalive']);
+    assert.match(stderr, /CloudWatch sends the events with/);
+  });
 });

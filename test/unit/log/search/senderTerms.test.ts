@@ -10,12 +10,19 @@ describe('a plain word', () => {
       .join(' ');
 
   it('can be a sender’s name, or a part of one', () => {
-    const words = 'alice ALI tom mark admin crypto_user app app_user backup_job pay*app -bob';
+    const words =
+      'alice ALI tom mark admin crypto_user app app_user backup_job pay*app -bob signer signing_app payments ines ming';
     assert.equal(selectNames(words), words);
   });
 
   it('is no name if it only describes commands', () => {
     const words = 'deleted delet* password *wrap* Login officer DESTROY_OBJECT quorum export';
+    assert.equal(selectNames(words), '');
+  });
+
+  it('is no name if it is an inflection of such a word, or a usual word for a failure', () => {
+    const words =
+      'exports logins deletes deleting wrapped unwrapping del errors failures refused denied';
     assert.equal(selectNames(words), '');
   });
 
