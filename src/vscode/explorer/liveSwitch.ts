@@ -103,8 +103,8 @@ export class LiveSwitch {
   markIfFrozen(log: SourceLog): SourceLog {
     // An existing `contiguousPart` takes the loader's events, which are not frozen.
     if (this.shown !== this.frozen || log.contiguousPart !== undefined) return log;
-    const { lastRead } = this;
-    const from = lastRead === undefined ? this.pausedAtUsecs : msToUsecs(lastRead.serviceMs);
+    // What is exported from a paused tab ends at its last row, and not at its last read.
+    const from = this.pausedAtUsecs;
     const contiguousPart = (): SourceLog => ({
       ...log,
       leftOut: [...(log.leftOut ?? []), { cause: 'unfetched', from, to: Infinity }],

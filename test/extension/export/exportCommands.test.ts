@@ -189,7 +189,7 @@ describe('exporting', () => {
     acceptQuestions();
     const recover = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
     try {
-      await vscode.commands.executeCommand('cloudhsm.reloadStream');
+      await vscode.commands.executeCommand('cloudhsm.openNewerEvents');
     } finally {
       recover();
     }
@@ -208,11 +208,6 @@ describe('exporting', () => {
     assert.deepEqual([sources[0]?.whole, sources[0]?.complete], [false, false]);
     assert.match(sources[0]?.missing ?? '', /^Live was paused/);
     assert.doesNotMatch(html, /The log has no gaps|main rules were not tested/);
-    // The events are old, but the tab has just read them.
-    assert.doesNotMatch(
-      html,
-      new RegExp(`Events after ${new Date(startMs).toISOString().slice(0, 10)}`),
-    );
   });
 
   it('writes no evidence if the user declines what it would hold', async () => {
