@@ -267,6 +267,12 @@ describe('the stream’s name after each event', () => {
     assert.deepEqual(read(copy).streams, unnamed.streams);
   });
 
+  it('names no HSM if neither the numbers nor the last event tell whose it is', () => {
+    const cut = writeAffixed(events, ({ hsm, text }) => `${text}\n\n${hsm}\n`).replace(/.*\n$/, '');
+    const filtered = cut.replace(/(Sequence No\s*: )\w+/g, '$10x7');
+    assert.deepEqual(read(filtered).streams, unnamed.streams);
+  });
+
   describe('in a log that is too long to be held back @slow', () => {
     const copies = Math.ceil(2 ** 22 / texts.join('').length);
     const lastStreams = (content: string) => read(content).streams.slice(-events.length);
