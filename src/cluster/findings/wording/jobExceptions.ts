@@ -26,7 +26,7 @@ import { buildWhere, type DescribedFinding } from './describedFinding';
 
 /** A job that works all the time has worked in this many spells of this length. A dump of many keys is only one. */
 const minSpells = { count: 10, lengthUsecs: 3 * minuteUsecs };
-/** Once it has worked in this many separate hours, a long pause is taken for an outage. */
+/** Once it has worked in this many separate hours, a pause of up to half its time is taken for an outage. */
 const minHoursWithOutage = 12;
 /** A job that rests between its runs has run on this many days, and for this long. Anything less may be a theft in instalments. */
 const minRecurrence = { days: 3, lengthUsecs: 48 * hourUsecs };
@@ -91,8 +91,8 @@ function matchConstantJob(rows: readonly ActionRow[], context: AuditContext): Wh
   const spells = splitRuns(rows, Infinity, minSpells.lengthUsecs);
   if (spells.length < minSpells.count || length < occasionPause / 2) return undefined;
   const hours = splitRuns(rows, Infinity, hourUsecs);
-  const isEven =
-    hours.length >= minHoursWithOutage || 4 * longestPause(itemTimesUsecs(rows)) <= length;
+  const maxPause = length / (hours.length >= minHoursWithOutage ? 2 : 4);
+  const isEven = longestPause(itemTimesUsecs(rows)) <= maxPause;
   const usualPause = Math.max(occasionPause, (2 * length) / rows.length);
   if (!isEven || context.facts.endUsecs - endUsecsOf(rows) > usualPause) return undefined;
   return buildJobWhere(rows, (uses) => 4 * lengthOf(uses) > length);

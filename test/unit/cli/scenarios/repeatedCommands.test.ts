@@ -240,6 +240,7 @@ describe('the incident of a new job', () => {
   for (const [what, commands] of Object.entries({
     'nightly bursts after wrong passwords': [...guesses, ...nightly],
     'nightly bursts after a password reset': [...byAdmin('CHANGE_PSWD app'), ...nightly],
+    'hourly bursts on two nights': runsAt([0, 1, 2, 3, 4, 5, 24, 25, 26, 27, 28, 29]),
     'five bursts in two hours': runsAt([0, 0.5, 1, 1.5, 2]),
     'three bursts within 48 hours': runsAt([13, 25, 39]),
     'steady exports of ever other keys': exportsEvery(
