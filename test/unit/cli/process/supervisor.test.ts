@@ -23,7 +23,7 @@ describe('a command that runs out of memory', () => {
       ['--max-old-space-size=20', program, 'check', '-'],
       { input: records.repeat(60_000_000 / records.length), encoding: 'utf8' },
     );
-    assert.match(stderr, /^cloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/);
+    assert.match(stderr, /^cloudhsm-logs: these logs need more than the 20 MB .*-size=40\.\n$/);
     assert.equal(status, 2);
   });
 });
@@ -76,7 +76,7 @@ describe('a command under a limit @slow', () => {
     );
     assert.match(
       stderr,
-      /^.*: this list matches .*\ncloudhsm-logs: these logs need more than .*max-old-space-size=\d+\.\n$/,
+      /^.*: this list matches .*\ncloudhsm-logs: these logs need more than the 32 MB .*-size=64\.\n$/,
     );
     assert.equal(status, 2);
   });
