@@ -14,7 +14,8 @@ export async function createCertificate(hosts: readonly string[]): Promise<Certi
   const altNames = hosts.map((value) =>
     isIP(value) === 0 ? { type: 2 as const, value } : { type: 7 as const, ip: value },
   );
-  const created = await generate([{ name: 'commonName', value: 'Test certificate' }], {
+  // Of several trusted certificates with one name, OpenSSL tries only the first.
+  const created = await generate([{ name: 'commonName', value: hosts[0]! }], {
     keyType: 'ec',
     algorithm: 'sha256',
     extensions: [
@@ -29,5 +30,5 @@ export async function createCertificate(hosts: readonly string[]): Promise<Certi
 export async function trustCertificate({ cert }: Certificate, folder: string) {
   const file = path.join(folder, 'trusted.pem');
   await writeFile(file, cert);
-  return { AWS_CA_BUNDLE: file, NODE_EXTRA_CA_CERTS: '' };
+  return { AWS_CA_BUNDLE: file };
 }

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { writeFile } from 'node:fs/promises';
 import type { ClientRequest } from 'node:http';
 import type { Socket } from 'node:net';
+import * as path from 'node:path';
 import { promisify } from 'node:util';
 import {
   environmentProxy,
@@ -18,6 +20,7 @@ import { type Proxy, startProxy } from '../../../../endpoint/proxy';
 import { type Endpoint, startEndpoint } from '../../../../endpoint/server';
 import { listedItems } from '../../../../fixtures/listedItems';
 import { useShortBackoff } from '../../../../fixtures/shortBackoff';
+import { skip } from '../../../../host/skips';
 import { temporaryFolder, type TemporaryFolder } from '../../../../host/temporaryFolder';
 import { program } from '../../../cli/program';
 import { type AwsFiles, makeAwsFiles } from '../awsFiles';
@@ -124,6 +127,28 @@ describe('a connection while a proxy is set', () => {
     await useProxy(await createCertificate(['127.0.0.1']));
     await assert.rejects(connectTo(remote)(), /certificate .* is not trusted/);
   });
+
+  for (const variable of ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_FILE']) {
+    it(`trusts ${variable} and AWS_CA_BUNDLE at once @slow`, async function () {
+      const isSystemStore = variable === 'SSL_CERT_FILE';
+      if (isSystemStore && process.platform !== 'linux')
+        skip(this, "only on Linux does a variable name the system's trust store");
+      const ofProxy = await createCertificate(['127.0.0.1']);
+      await proxy.stop();
+      await useProxy(ofProxy);
+      const file = path.join(folder.path, 'proxy.pem');
+      await writeFile(file, ofProxy.cert);
+      const env = {
+        ...process.env,
+        NODE_EXTRA_CA_CERTS: '',
+        NODE_USE_SYSTEM_CA: isSystemStore ? '1' : '',
+        [variable]: file,
+      };
+      const args = [program, 'clusters', '--region', 'us-east-1', '--endpoint', remote];
+      const { stdout } = await promisify(execFile)(process.execPath, args, { env });
+      assert.match(stdout, /cluster-a/);
+    });
+  }
 
   it('does not make a command wait until its tunnel closes @slow', async () => {
     const probe = `

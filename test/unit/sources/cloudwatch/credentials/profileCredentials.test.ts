@@ -3,6 +3,8 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
+import { mock } from 'node:test';
+import tls from 'node:tls';
 import { promisify } from 'node:util';
 import { connectToCloudWatch } from '../../../../../src/cli/connection/connectionOptions';
 import { buildClientSettings } from '../../../../../src/sources/cloudwatch/calls/clientSettings';
@@ -197,10 +199,20 @@ describe('a profile', () => {
   });
 
   it('adds its ca_bundle to the trusted certificates', async () => {
-    files.setEnvironment({ NODE_EXTRA_CA_CERTS: '', AWS_CA_BUNDLE: '' });
+    files.setEnvironment({ AWS_CA_BUNDLE: '' });
     await write('[profile p]\nca_bundle = TOKEN');
     const { requestHandler } = await buildClientSettings(connection);
     assert.match(JSON.stringify(requestHandler), /END CERTIFICATE-+","token"\]/);
+  });
+
+  it('keeps the public roots beside its ca_bundle if Node.js lists no default', async () => {
+    files.setEnvironment({ AWS_CA_BUNDLE: '' });
+    await write('[profile p]\nca_bundle = TOKEN');
+    const listing = mock.method(tls, 'getCACertificates', () => []);
+    const { requestHandler } = await buildClientSettings(connection).finally(() =>
+      listing.mock.restore(),
+    );
+    assert.ok(JSON.stringify(requestHandler).includes(JSON.stringify(tls.rootCertificates[0])));
   });
 
   it('has a longer connection timeout in the editor, which first looks for the proxy', async () => {
