@@ -17,7 +17,7 @@ const checksums = 'SHA256SUMS';
 function run({ command = process.execPath, args, shell = false, cwd }) {
   const { status, error } = spawnSync(command, args, { stdio: 'inherit', shell, cwd });
   if (status === 0) return;
-  console.error(`${args.join(' ')} failed: ${error?.message ?? `exit code ${status}`}.`);
+  console.error(`${args.join(' ') || command} failed: ${error?.message ?? `exit code ${status}`}.`);
   process.exit(1);
 }
 
@@ -48,6 +48,7 @@ for (const guide of ['ARCHITECTURE.md', 'CONTRIBUTING.md'])
 delete manifest.scripts;
 // The bundles contain these, so there is nothing to install.
 delete manifest.dependencies;
+delete manifest.allowScripts;
 writeFileSync(path.join(stage, 'package.json'), `${JSON.stringify(manifest, undefined, 2)}\n`);
 run({ ...npmCommand(['pack', '--loglevel=error', '--pack-destination', '..']), cwd: stage });
 renameSync(path.join(stage, '..', `${name}-${version}.tgz`), tarball);

@@ -7,7 +7,7 @@ import { downloadAndUnzipVSCode } from '@vscode/test-electron';
 import { hermeticAws } from './hermeticAws';
 import { projectRoot, vscodeTestRoot } from './projectPaths';
 import type { VSCodeVersion } from './vscodeVersions';
-import { needsShell, quoteForShell } from './windowsShell';
+import { joinForShell, needsShell, quoteForShell } from './windowsShell';
 
 /** A desktop VS Code is about 150 MB. */
 const downloadTimeoutMs = 4 * 60_000;
@@ -122,7 +122,7 @@ function commandOf(application: string): string {
 /** Undefined for other programs named `code`, and for a terminal's remote CLI. */
 function readDesktopVersion(command: string): string | undefined {
   if (command.includes('remote-cli')) return undefined;
-  const { status, stdout } = spawnSync(quoteForShell(command), ['--version'], {
+  const { status, stdout } = spawnSync(...joinForShell(quoteForShell(command), ['--version']), {
     encoding: 'utf8',
     shell: needsShell,
     timeout: 15_000,

@@ -6,7 +6,7 @@ import { DesktopApplication } from './desktopApplication';
 import { vscodeTestRoot } from './projectPaths';
 import type { StartScene } from './startScene';
 import { temporaryFolder } from './temporaryFolder';
-import { needsShell, quoteForShell } from './windowsShell';
+import { joinForShell, needsShell, quoteForShell } from './windowsShell';
 
 /**
  * Opens the scene in desktop VS Code, isolated from the user's settings and extensions. Resolves
@@ -33,7 +33,7 @@ export async function startDesktop(scene: StartScene, command: string): Promise<
     ...scene.extensions.map((extension) => `--extensionDevelopmentPath=${extension}`),
     scene.folder,
   ];
-  const desktop = startProcess(quoteForShell(command), args.map(quoteForShell), {
+  const desktop = startProcess(...joinForShell(quoteForShell(command), args), {
     env: { ...process.env, ...desktopEnvironment },
     shell: needsShell,
     stdio: ['ignore', 'ignore', 'inherit'],

@@ -5,3 +5,12 @@ export const needsShell = process.platform === 'win32';
 export function quoteForShell(arg: string): string {
   return needsShell ? `"${arg}"` : arg;
 }
+
+/**
+ * The first two parameters of `spawn` with `shell: needsShell`. A shell gets one whole line, because Node.js warns of
+ * separate arguments.
+ * @param program quoted if it is a path. A .cmd file that is found by a quoted name mistakes its own folder.
+ */
+export function joinForShell(program: string, args: readonly string[]): [string, string[]] {
+  return needsShell ? [[program, ...args.map(quoteForShell)].join(' '), []] : [program, [...args]];
+}
