@@ -11,9 +11,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 
-const root = path.resolve(fileURLToPath(import.meta.url), '../..');
+const root = path.dirname(import.meta.dirname);
 const sources = path.join(root, 'assembly');
 
 /** Per program: its folder in src/, and the memory pages that it manages itself. */

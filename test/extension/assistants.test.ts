@@ -14,7 +14,6 @@ import {
 } from '../../src/vscode/assistants/serverProvider';
 import { Assistant } from '../fixtures/assistant';
 import { hermeticAws } from '../host/hermeticAws';
-import { skip } from '../host/skips';
 import { stubPrompt, restorePrompts } from './answers';
 import { auditText } from './auditTexts';
 import { activateExtension, writeWorkspaceFile } from './openDocuments';
@@ -116,8 +115,7 @@ describe('logs that are shared with assistants', () => {
     }
   });
 
-  it('are listed as MCP servers in VS Code only while they are shared', async function () {
-    if (!canRegisterServers()) skip(this, 'this VS Code has no API for MCP servers');
+  it('are listed as MCP servers in VS Code only while they are shared', async () => {
     let provider!: { provideMcpServerDefinitions(): Promise<readonly ServerLaunch[]> };
     const name = 'registerMcpServerDefinitionProvider';
     const original: unknown = Reflect.get(vscode.lm, name);
@@ -138,6 +136,6 @@ describe('logs that are shared with assistants', () => {
     for (const scheme of ['cursor', 'kiro', 'windsurf'])
       assert.equal(usesRegisteredServers(scheme), false, scheme);
     for (const scheme of ['vscode', 'vscode-insiders', vscode.env.uriScheme])
-      assert.equal(usesRegisteredServers(scheme), canRegisterServers(), scheme);
+      assert.equal(usesRegisteredServers(scheme), true, scheme);
   });
 });

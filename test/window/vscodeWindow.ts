@@ -79,7 +79,7 @@ export class VSCodeWindow {
   async runCommand(title: string): Promise<void> {
     // Match all of it: a longer title that was used recently stands first, such as
     // "View: Close Editors in Other Groups" before "View: Close Editor".
-    const label = new RegExp(`^${title.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}$`);
+    const label = new RegExp(`^${RegExp.escape(title)}$`);
     if (!(await this.openAndChoose('F1', label, `>${title}`)))
       throw new Error(`The palette does not offer "${title}".`);
   }

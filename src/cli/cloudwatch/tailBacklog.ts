@@ -65,8 +65,7 @@ async function fetchLast(
     signal,
   );
   const fetched = new OrderedFetch({ source, streams, range, signal, onRetry, last });
-  const batches = [];
-  for await (const entries of fetched.events()) batches.push(entries);
+  const batches = await Array.fromAsync(fetched.events());
   return { entries: batches.flat(), unread: unreadMessages(fetched.unread) };
 }
 

@@ -167,8 +167,6 @@ export async function connectToCloudWatch(
   const isRegionGiven = arns.length > 0 || args.values.region !== undefined;
   const difference = await compareWithAwsCli(connection, isRegionGiven);
   if (difference !== undefined) printOnce(io, difference);
-  // Silences the SDK's warning about future Node.js support.
-  process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = 'true';
   const settings = environmentProxy();
   const proxy = () => (hasProxy(settings) ? proxyChoice(() => settings) : undefined);
   const requestLog = args.values.debug === true ? requestLogOf(io) : undefined;

@@ -61,7 +61,7 @@ export function processIo(
     platform: process.platform,
     isTerminal: stdout.isTTY,
     isFile: isRegularFile(stdout.fd),
-    ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: hasColours(stdout) }),
+    ...(stdout.isTTY && { width: columnsOf(stdout), hasColours: stdout.hasColors() }),
     status: stderr.isTTY ? status : undefined,
     async write(text) {
       if (stdout.isTTY) status('');
@@ -104,12 +104,6 @@ function isRegularFile(descriptor: number): boolean {
   } catch {
     return false; // a stream without a descriptor
   }
-}
-
-/** An empty NO_COLOR counts as unset (no-color.org), but not for Node.js 20. */
-function hasColours(terminal: NodeJS.WriteStream): boolean {
-  const { NO_COLOR, ...others } = process.env;
-  return terminal.hasColors(NO_COLOR === '' ? others : process.env);
 }
 
 /** A terminal of unknown width, as on a serial line, reports 0 columns. */

@@ -13,6 +13,6 @@ export function styled(
   style: 'red' | 'magenta' | 'bold' | 'dim',
   text: string,
 ): string {
-  // Newer Node.js versions would check standard output and override --color.
+  // Otherwise Node.js would check standard output and override --color.
   return hasColours === true ? styleText(style, text, { validateStream: false }) : text;
 }

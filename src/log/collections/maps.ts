@@ -43,12 +43,11 @@ export function appendCompactly<Item>(list: Item[], item: Item): Item[] {
   return list;
 }
 
-/** `Map.groupBy`, which Node.js 20 lacks. Groups are in order of first appearance, and none is empty. */
+/** `Map.groupBy`, with a type that says that no group is empty. Groups are in order of first appearance. */
 export function groupBy<Key, Item>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
 ): Map<Key, [Item, ...Item[]]> {
-  const groups = new Map<Key, [Item, ...Item[]]>();
-  for (const item of items) addTo(groups, keyOf(item), item);
-  return groups;
+  // The built-in passes an index too, which a function with an optional parameter would misread.
+  return Map.groupBy(items, (item) => keyOf(item)) as Map<Key, [Item, ...Item[]]>;
 }

@@ -140,7 +140,7 @@ export function decodeFileText(whole: Uint8Array): string {
   return wide === undefined ? text : text + bytes.toString('utf16le', wide);
 }
 
-/** Without `stream`, some versions of Node.js decode Latin-1, which lacks the euro sign, dashes and curly quotes. */
+/** Without `stream`, Node.js 22 decodes Latin-1, which lacks the euro sign, dashes and curly quotes. */
 export function fromWindows1252(bytes: Uint8Array): string {
   return new TextDecoder('windows-1252').decode(bytes, { stream: true });
 }

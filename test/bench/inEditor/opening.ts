@@ -79,14 +79,9 @@ function nowUsecs(): number {
   return Number(process.hrtime.bigint() / 1000n);
 }
 
-/** Missing from the types of the oldest supported Node. In µs. */
-interface ThreadUsage {
-  threadCpuUsage(): { readonly user: number; readonly system: number };
-}
-
 /** This thread's CPU time. */
 function cpuUsecs(): number {
-  const { user, system } = (process as unknown as ThreadUsage).threadCpuUsage();
+  const { user, system } = process.threadCpuUsage();
   return user + system;
 }
 

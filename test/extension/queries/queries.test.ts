@@ -96,21 +96,19 @@ describe('a query with Logs Insights', () => {
     const context = { nowMs: Date.now, queries: { cacheSize: () => undefined } };
     const command = queryInsights(context as never) as (node: unknown) => Promise<void>;
     const ranges: (string | undefined)[] = [];
-    const { openTextDocument } = vscode.workspace;
     try {
-      // VS Code 1.100 may fill the new document with the text of a closed one of the same name.
-      vscode.workspace.openTextDocument = ((options: { readonly content: string }) => {
-        ranges.push(/# range: (.*)/.exec(options.content)?.[1]);
-        return openTextDocument(options);
-      }) as never;
       for (const title of ['Key exports', 'Key history']) {
         vscode.window.showQuickPick = ((items: readonly vscode.QuickPickItem[]) =>
           Promise.resolve(items.find(({ label }) => label === title))) as never;
+        const before = new Set(vscode.workspace.textDocuments);
         await command(node);
+        const made = vscode.workspace.textDocuments.find(
+          (one) => !before.has(one) && one.languageId === insightsLanguage,
+        );
+        ranges.push(/# range: (.*)/.exec(made?.getText() ?? '')?.[1]);
       }
     } finally {
       vscode.window.showQuickPick = showQuickPick;
-      vscode.workspace.openTextDocument = openTextDocument;
     }
     assert.deepEqual(ranges, ['7d', 'start to end']);
   });

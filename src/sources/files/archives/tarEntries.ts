@@ -12,7 +12,6 @@ const manyMembers = 5000;
 
 /**
  * Reads a tar file, plain or in gzip. An entry can be read only until the next one is asked for.
- * tar-stream was chosen because it runs on Node.js 20.
  * @throws if it is damaged, after the entries before the damage
  */
 export async function* readTarEntries(

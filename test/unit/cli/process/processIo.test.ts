@@ -4,7 +4,6 @@ import { mock } from 'node:test';
 import { WriteStream } from 'node:tty';
 import { isScript } from '../../../../src/cli/options/whereOption';
 import { processIo } from '../../../../src/cli/process/processIo';
-import { all } from '../../sources/pages';
 
 describe('a terminal', () => {
   const { env } = process;
@@ -38,7 +37,7 @@ describe('a terminal', () => {
     stdin.end();
     mock.timers.enable({ apis: ['setTimeout'] });
     try {
-      await all(processIo(streams, { onInterrupt: () => () => undefined }).read('-'));
+      await Array.fromAsync(processIo(streams, { onInterrupt: () => () => undefined }).read('-'));
       mock.timers.tick(5000);
       assert.equal(stderr.read(), null);
     } finally {

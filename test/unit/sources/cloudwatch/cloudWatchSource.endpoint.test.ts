@@ -19,7 +19,6 @@ import {
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
 import { fillWithSample } from '../../../endpoint/sampleData';
 import { type Endpoint, type EndpointOptions, startEndpoint } from '../../../endpoint/server';
-import { all } from '../pages';
 import { type AwsFiles, makeAwsFiles } from './awsFiles';
 import { eagerRates } from '../../../fixtures/eagerRates';
 import { listedItems } from '../../../fixtures/listedItems';
@@ -85,10 +84,10 @@ describe('CloudWatch source at an endpoint', () => {
     );
     for (const stream of streams) {
       assert.ok(stream.arn!.endsWith(`:log-stream:${stream.name}`));
-      const samplePages = await all(sample.read(stream, { direction: 'newer' }));
+      const samplePages = await Array.fromAsync(sample.read(stream, { direction: 'newer' }));
       const events = samplePages.flatMap((page) => page.events);
-      const newer = await all(source.read(stream, { direction: 'newer' }));
-      const older = await all(source.read(stream, { direction: 'older' }));
+      const newer = await Array.fromAsync(source.read(stream, { direction: 'newer' }));
+      const older = await Array.fromAsync(source.read(stream, { direction: 'older' }));
       assert.deepEqual(
         newer.flatMap((page) => page.events),
         events,
@@ -136,7 +135,9 @@ describe('CloudWatch source at an endpoint', () => {
     const source = sourceAt(endpoint.url, { linkedAccounts: true });
     // A document has no ARN before the log groups are listed.
     const cluster = { logGroup: linked, name: 'cluster-b', arn: undefined };
-    const pages = await all(source.read({ cluster, name: 'hsm-b' }, { direction: 'older' }));
+    const pages = await Array.fromAsync(
+      source.read({ cluster, name: 'hsm-b' }, { direction: 'older' }),
+    );
     assert.equal(pages.flatMap(({ events }) => events).length, 1);
     const range = { from: 0, to: 1000 };
     assert.equal((await listedItems(source.search(cluster, { pattern: '', range }))).length, 1);
@@ -170,7 +171,7 @@ describe('CloudWatch source at an endpoint', () => {
     for (const [at, account] of accounts.entries()) {
       const cluster = clusterFromLogGroup(rows[at]!.logGroup);
       const [stream] = await listedItems(source.streams(cluster));
-      const [page] = await all(source.read(stream!, { direction: 'older' }));
+      const [page] = await Array.fromAsync(source.read(stream!, { direction: 'older' }));
       const [found] = await listedItems(source.search(cluster, { pattern: '', range }));
       assert.deepEqual(
         [accountOf(stream?.arn ?? ''), page?.events[0]?.message, found?.message],
@@ -184,10 +185,13 @@ describe('CloudWatch source at an endpoint', () => {
     const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: undefined };
     const source = await start();
     endpoint.store.createGroup(cluster.logGroup, 'DELIVERY');
-    await assert.rejects(all(source.search(cluster, { pattern: '', range: { from: 0, to: 2 } })), {
-      message: /cluster-a has the class Delivery, .* Amazon S3 or Firehose/,
-      remedy: undefined,
-    });
+    await assert.rejects(
+      Array.fromAsync(source.search(cluster, { pattern: '', range: { from: 0, to: 2 } })),
+      {
+        message: /cluster-a has the class Delivery, .* Amazon S3 or Firehose/,
+        remedy: undefined,
+      },
+    );
   });
 
   describe('with a log group of the Infrequent Access class', () => {
@@ -201,8 +205,8 @@ describe('CloudWatch source at an endpoint', () => {
 
     async function assertReadsRefused(): Promise<void> {
       const reads = [
-        () => all(source.read({ cluster, name: 'hsm-a' }, { direction: 'older' })),
-        () => all(source.search(cluster, { pattern: '', range: { from: 0, to: 2 } })),
+        () => Array.fromAsync(source.read({ cluster, name: 'hsm-a' }, { direction: 'older' })),
+        () => Array.fromAsync(source.search(cluster, { pattern: '', range: { from: 0, to: 2 } })),
       ];
       for (const read of reads) {
         await assert.rejects(read, (error) => {
@@ -226,7 +230,7 @@ describe('CloudWatch source at an endpoint', () => {
     it('passes on the service’s error if looking up the class is denied', async () => {
       endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
       const pages = source.read({ cluster, name: 'hsm-a' }, { direction: 'older' });
-      await assert.rejects(all(pages), /InvalidOperationException/);
+      await assert.rejects(Array.fromAsync(pages), /InvalidOperationException/);
     });
   });
 
@@ -283,12 +287,12 @@ describe('CloudWatch source at an endpoint', () => {
       endpoint.store.seed('/aws/cloudhsm/cluster-000', `hsm-${name}`, []);
     }
     endpoint.store.seed('/aws/lambda/other', 'x', []);
-    const clusters = await all(source.clusters());
+    const clusters = await Array.fromAsync(source.clusters());
     assert.deepEqual(
       clusters.map((page) => page.items.length),
       [50, 50, 20],
     );
-    const streams = await all(source.streams(clusters[0]!.items[0]!));
+    const streams = await Array.fromAsync(source.streams(clusters[0]!.items[0]!));
     assert.deepEqual(
       streams.map((page) => page.items.length),
       [50, 50, 21],
@@ -297,10 +301,10 @@ describe('CloudWatch source at an endpoint', () => {
 
   it('measures how far the service’s clock is ahead of the local one', async () => {
     const source = await start();
-    await all(source.clusters());
+    await Array.fromAsync(source.clusters());
     assert.equal(source.clockAhead, 0);
     endpoint.faults.add({ kind: 'clockSkew', milliseconds: 7_200_000 });
-    await all(source.clusters());
+    await Array.fromAsync(source.clusters());
     const { clockAhead } = source;
     assert.ok(Math.abs(clockAhead - 7_200_000) < 60_000, `${clockAhead} ms`);
   });
@@ -320,9 +324,9 @@ describe('CloudWatch source at an endpoint', () => {
     const source = await start({ pageLimits: { events: 30 } });
     await fillWithSample(endpoint, new SampleSource());
     const stream = await firstStream(source);
-    const pages = await all(source.read(stream, { direction: 'older' }));
+    const pages = await Array.fromAsync(source.read(stream, { direction: 'older' }));
     const from = pages[1]!.next!;
-    const rest = await all(source.read(stream, { direction: 'older', from }));
+    const rest = await Array.fromAsync(source.read(stream, { direction: 'older', from }));
     assert.deepEqual(
       rest.flatMap((page) => page.events),
       pages.slice(2).flatMap((page) => page.events),
@@ -367,7 +371,7 @@ describe('CloudWatch source at an endpoint', () => {
     it(`says what to do about lasting ${kind}`, async () => {
       const source = await start();
       endpoint.faults.add({ kind });
-      await assert.rejects(all(source.clusters()), (error) => {
+      await assert.rejects(Array.fromAsync(source.clusters()), (error) => {
         assert.ok(error instanceof HumanError, String(error));
         assert.match(error.message, message);
         return true;
@@ -392,7 +396,7 @@ describe('CloudWatch source at an endpoint', () => {
         source.search(cluster, { pattern: '', range: hourRange }),
       ]) {
         await assert.rejects(
-          all<unknown>(pages),
+          Array.fromAsync<unknown>(pages),
           /^HumanError: The server answering for 127\.0\.0\.1:\d+ is not CloudWatch Logs \(HTTP status 200\)\. Check the proxy/,
         );
       }
@@ -406,12 +410,14 @@ describe('CloudWatch source at an endpoint', () => {
     endpoint.store.seed('/aws/cloudhsm/cluster-a', 'hsm-a', []);
     const of = (logGroup: string): Cluster => ({ logGroup, name: 'a', arn: undefined });
     await assert.rejects(
-      all(source.read({ cluster: of('/aws/cloudhsm/x'), name: 'hsm-a' }, { direction: 'older' })),
+      Array.fromAsync(
+        source.read({ cluster: of('/aws/cloudhsm/x'), name: 'hsm-a' }, { direction: 'older' }),
+      ),
       /^HumanError: Log group \/aws\/cloudhsm\/x does not exist/,
     );
     const gone = { cluster: of('/aws/cloudhsm/cluster-a'), name: 'hsm-x' };
     await assert.rejects(
-      all(source.read(gone, { direction: 'older' })),
+      Array.fromAsync(source.read(gone, { direction: 'older' })),
       /^HumanError: Log stream hsm-x does not exist in \/aws\/cloudhsm\/cluster-a/,
     );
   });
@@ -421,7 +427,7 @@ describe('CloudWatch source at an endpoint', () => {
     await fillWithSample(endpoint, new SampleSource());
     const stream = await firstStream(source);
     endpoint.faults.add({ kind: 'expiredPlace' });
-    await assert.rejects(all(source.read(stream, { direction: 'older' })), /24 hours/);
+    await assert.rejects(Array.fromAsync(source.read(stream, { direction: 'older' })), /24 hours/);
   });
 
   it('stops at once when aborted, even while waiting for a response', async () => {
@@ -430,14 +436,14 @@ describe('CloudWatch source at an endpoint', () => {
     endpoint.faults.add({ kind: 'latency', milliseconds: 3_600_000 });
     const stopping = new AbortController();
     setTimeout(() => stopping.abort(), 50);
-    await assert.rejects(all(source.clusters(stopping.signal)), { name: 'AbortError' });
+    await assert.rejects(Array.fromAsync(source.clusters(stopping.signal)), { name: 'AbortError' });
   });
 
   it('works without being recreated once the missing profile has been added', async () => {
     const source = await start();
     await fillWithSample(endpoint, new SampleSource());
     await files.writeCredentials('');
-    await assert.rejects(all(source.clusters()), /have no profile "auditor"/);
+    await assert.rejects(Array.fromAsync(source.clusters()), /have no profile "auditor"/);
     await files.writeCredentials(keys);
     assert.equal((await listedItems(source.clusters())).length, 1);
   });
@@ -454,19 +460,25 @@ sso_region = eu-central-1
 `);
     await start();
     const source = sourceAt(endpoint.url, { profile: 'person' });
-    await assert.rejects(all(source.clusters()), /Run: aws sso login --profile person$/);
+    await assert.rejects(
+      Array.fromAsync(source.clusters()),
+      /Run: aws sso login --profile person$/,
+    );
   });
 
   it('says that nothing answers at an endpoint that has been stopped', async () => {
     const source = await start();
     await endpoint.stop();
     const { host } = new URL(endpoint.url);
-    await assert.rejects(all(source.clusters()), new RegExp(`Nothing answers at ${host}\\.`));
+    await assert.rejects(
+      Array.fromAsync(source.clusters()),
+      new RegExp(`Nothing answers at ${host}\\.`),
+    );
   });
 
   it('says that an endpoint does not speak TLS', async () => {
     await start();
     const source = sourceAt(endpoint.url.replace('http:', 'https:'));
-    await assert.rejects(all(source.clusters()), /does not speak TLS/);
+    await assert.rejects(Array.fromAsync(source.clusters()), /does not speak TLS/);
   });
 });

@@ -10,7 +10,6 @@ import { HumanError } from '../../../../src/sources/humanError';
 import { type Proxy, startProxy } from '../../../endpoint/proxy';
 import { startEndpoint } from '../../../endpoint/server';
 import { listedItems } from '../../../fixtures/listedItems';
-import { all } from '../pages';
 import { type AwsFiles, makeAwsFiles } from './awsFiles';
 
 const account = '111122223333';
@@ -96,7 +95,7 @@ describe('the partitions of AWS', () => {
         () => listedItems(logSource.clusters()),
         () => health.alarms(cluster),
         () => listedItems(health.allFacts()),
-        () => all(health.trail()),
+        () => Array.fromAsync(health.trail()),
       ]) {
         await assert.rejects(call, HumanError);
       }
@@ -111,7 +110,7 @@ describe('the partitions of AWS', () => {
     it(`make a Live Tail request only if they support it: ${partition}`, async () => {
       const { signal } = new AbortController();
       await assert.rejects(
-        all(source().liveTail(cluster, { signal })),
+        Array.fromAsync(source().liveTail(cluster, { signal })),
         (error) =>
           error instanceof HumanError &&
           (isAskedForLiveTail || error.message.includes('has no Live Tail in region')),
@@ -180,7 +179,9 @@ describe('the partitions of AWS', () => {
       { proxy: () => proxyChoice(() => environmentProxy({ HTTPS_PROXY: proxy.url })) },
     );
     const arn = `arn:aws:logs:${region}:${account}:log-group:${logGroup}`;
-    await assert.rejects(all(source.liveTail({ logGroup, name: 'cluster-a', arn }, {})));
+    await assert.rejects(
+      Array.fromAsync(source.liveTail({ logGroup, name: 'cluster-a', arn }, {})),
+    );
     await assert.rejects(listedItems(source.clusters()));
     assert.deepEqual(
       [...new Set(proxy.requests)],

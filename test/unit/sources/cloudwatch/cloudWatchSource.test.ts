@@ -6,7 +6,6 @@ import type { AwsConnection } from '../../../../src/sources/model/connection';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { StreamReadOptions } from '../../../../src/sources/model/logSource';
 import type { Cluster } from '../../../../src/sources/model/logGroup';
-import { all } from '../pages';
 import { listedItems } from '../../../fixtures/listedItems';
 import { eagerRates } from '../../../fixtures/eagerRates';
 
@@ -100,7 +99,7 @@ describe('CloudWatch source', () => {
           ],
         },
       ]);
-      assert.deepEqual(await all(source(api).clusters()), [
+      assert.deepEqual(await Array.fromAsync(source(api).clusters()), [
         { items: [cluster], hasMore: true },
         {
           items: [
@@ -146,7 +145,7 @@ describe('CloudWatch source', () => {
         { logGroups: [], nextToken: 'b' },
         { logGroups: [{ logGroupName: logGroup }] },
       ]);
-      assert.equal((await all(source(api).clusters())).length, 1);
+      assert.equal((await Array.fromAsync(source(api).clusters())).length, 1);
       assert.equal(api.calls.length, 3);
     });
   });
@@ -193,7 +192,7 @@ describe('CloudWatch source', () => {
         { events: events(2, 1), nextBackwardToken: 'b2', nextForwardToken: 'f2' },
         { events: [], nextBackwardToken: 'b2', nextForwardToken: 'f3' },
       ]);
-      const pages = await all(source(api).read(stream, { direction: 'older' }));
+      const pages = await Array.fromAsync(source(api).read(stream, { direction: 'older' }));
       assert.deepEqual(
         pages.map((page) => [page.events.map(({ message }) => message), page.next !== undefined]),
         [
@@ -237,7 +236,7 @@ describe('CloudWatch source', () => {
         { events: events(1), nextBackwardToken: 'b1', nextForwardToken: 'f1' },
         { events: [], nextBackwardToken: 'b2', nextForwardToken: 'f1' },
       ]);
-      const pages = await all(source(api).read(stream, { direction: 'newer' }));
+      const pages = await Array.fromAsync(source(api).read(stream, { direction: 'newer' }));
       assert.deepEqual(
         pages.map(({ next }) => next !== undefined),
         [true, false],
@@ -258,7 +257,7 @@ describe('CloudWatch source', () => {
         { nextBackwardToken: 'b4' },
         { nextBackwardToken: 'b4' },
       ]);
-      const pages = await all(source(api).read(stream, { direction: 'older' }));
+      const pages = await Array.fromAsync(source(api).read(stream, { direction: 'older' }));
       assert.deepEqual(
         pages.map((page) => [page.events.length, page.next !== undefined]),
         [
@@ -274,7 +273,7 @@ describe('CloudWatch source', () => {
         { events: events(3), nextForwardToken: 'f' },
       ]);
       const options: StreamReadOptions = { direction: 'newer' };
-      const pages = await all(source(api).read(stream, options));
+      const pages = await Array.fromAsync(source(api).read(stream, options));
       assert.deepEqual(
         pages.map((page) => [page.events.length, page.next]),
         [[3, undefined]],
@@ -287,13 +286,15 @@ describe('CloudWatch source', () => {
         events: page,
         nextForwardToken: `f${at}`,
       }));
-      const reading = all(source(new FakeApi(answers)).read(stream, { direction: 'newer' }));
+      const reading = Array.fromAsync(
+        source(new FakeApi(answers)).read(stream, { direction: 'newer' }),
+      );
       await assert.rejects(reading, /GetLogEvents returned 1,00\d pages in a row with nothing new/);
     });
 
     it('ends if the service returns no token', async () => {
       const api = new FakeApi([{ events: events(1) }]);
-      const pages = await all(source(api).read(stream, { direction: 'older' }));
+      const pages = await Array.fromAsync(source(api).read(stream, { direction: 'older' }));
       assert.equal(pages.length, 1);
     });
   });
@@ -302,20 +303,20 @@ describe('CloudWatch source', () => {
     it('open the connection once', async () => {
       const api = new FakeApi([{ logGroups: [] }, { logStreams: [] }]);
       const clusters = source(api);
-      await all(clusters.clusters());
-      await all(clusters.streams(cluster));
+      await Array.fromAsync(clusters.clusters());
+      await Array.fromAsync(clusters.streams(cluster));
       assert.equal(api.openCount, 1);
     });
 
     it('fail with a readable error, and reopen the connection', async () => {
       const api = new FakeApi([failure('ExpiredTokenException'), { logGroups: [] }]);
       const clusters = source(api);
-      await assert.rejects(all(clusters.clusters()), (error) => {
+      await assert.rejects(Array.fromAsync(clusters.clusters()), (error) => {
         assert.ok(error instanceof HumanError);
         assert.match(error.message, /expired/);
         return true;
       });
-      await all(clusters.clusters());
+      await Array.fromAsync(clusters.clusters());
       assert.equal(api.openCount, 2);
     });
 
@@ -324,7 +325,7 @@ describe('CloudWatch source', () => {
         open: () => Promise.reject(new Error('Region not accepted: region="x"')),
         findProfile: () => Promise.reject(new Error('no files here')),
       });
-      await assert.rejects(all(broken.clusters()), HumanError);
+      await assert.rejects(Array.fromAsync(broken.clusters()), HumanError);
     });
 
     it('pass on the signal, and rethrow its abort error unchanged', async () => {
@@ -332,7 +333,7 @@ describe('CloudWatch source', () => {
       const api = new FakeApi([abort]);
       const { signal } = new AbortController();
       await assert.rejects(
-        all(source(api).read(stream, { direction: 'older', signal })),
+        Array.fromAsync(source(api).read(stream, { direction: 'older', signal })),
         (error) => error === abort,
       );
       assert.equal(api.calls[0]!.signal, signal);
@@ -362,9 +363,12 @@ describe('CloudWatch source', () => {
         return Promise.reject(Object.assign(new Error('aborted'), { code: 'ECONNRESET' }));
       };
       const { signal } = stopping;
-      await assert.rejects(all(source(api).read(stream, { direction: 'older', signal })), {
-        name: 'AbortError',
-      });
+      await assert.rejects(
+        Array.fromAsync(source(api).read(stream, { direction: 'older', signal })),
+        {
+          name: 'AbortError',
+        },
+      );
     });
   });
 });

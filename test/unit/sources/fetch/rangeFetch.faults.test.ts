@@ -17,7 +17,6 @@ import { startEndpoint, type Endpoint, type EndpointOptions } from '../../../end
 import { EagerClock } from '../../../fixtures/eagerClock';
 import { timeAndMessage, seededEvents } from '../../../endpoint/seededEvents';
 import { makeAwsFiles, type AwsFiles } from '../cloudwatch/awsFiles';
-import { all } from '../pages';
 import { diskFullAfter } from './fullDisk';
 import { scratchCache, cachedEvents, stream, type ScratchCache } from './scratchCache';
 
@@ -90,7 +89,7 @@ describe('a fetch from an endpoint', () => {
   }
 
   async function runToEnd(fetch: RangeFetch): Promise<RangeFetch> {
-    await all(fetch.run());
+    await Array.fromAsync(fetch.run());
     return fetch;
   }
 

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { RangeFetch } from '../../../../src/sources/fetch/rangeFetch';
 import { fetchInOrder, mergeCachedStreams } from '../../../../src/sources/fetch/streamMerge';
 import { EagerClock } from '../../../fixtures/eagerClock';
-import { all } from '../pages';
 import { memoryFiles } from './memoryFiles';
 import { MemorySource } from './memorySource';
 import { scratchCache, stream, type ScratchCache } from './scratchCache';
@@ -27,7 +26,9 @@ describe('the merged events of a fetch', () => {
     const range = { from: startMs, to: startMs + count * 1000 };
     const streams = [{ stream, cache: await scratch.cache.open(['stream']) }];
     const source = new MemorySource(events, count);
-    await all(new RangeFetch({ source, streams, range, clock, random: () => 0.5 }).run());
+    await Array.fromAsync(
+      new RangeFetch({ source, streams, range, clock, random: () => 0.5 }).run(),
+    );
     return { events, range, streams };
   }
 
@@ -57,7 +58,7 @@ describe('the merged events of a fetch', () => {
 
   it('come from the cache in batches, so that a large range need not fit into memory', async () => {
     const { range, streams } = await cacheEvents(4500);
-    const batches = await all(mergeCachedStreams(streams, range));
+    const batches = await Array.fromAsync(mergeCachedStreams(streams, range));
     assert.deepEqual(
       batches.map(({ length }) => length),
       [2000, 2000, 500],

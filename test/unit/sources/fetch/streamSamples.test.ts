@@ -3,7 +3,6 @@ import { StreamSamples } from '../../../../src/sources/fetch/streamSamples';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { KnownStream } from '../../../../src/sources/model/logGroup';
 import type { LogSource } from '../../../../src/sources/model/logSource';
-import { all } from '../pages';
 import { MemorySource } from './memorySource';
 import { stream } from './scratchCache';
 
@@ -35,7 +34,7 @@ function samplesOf(times: Readonly<Record<string, readonly number[] | undefined>
         yield events.map((event) => ({ stream: other, event }));
       }
     }
-    const entries = (await all(samples.read({ ...range, from }, fetchOthers))).flat();
+    const entries = (await Array.fromAsync(samples.read({ ...range, from }, fetchOthers))).flat();
     return { fetched, messages: entries.map(({ event }) => event.message) };
   }
   return { samples, readFrom };

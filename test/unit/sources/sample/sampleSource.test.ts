@@ -3,7 +3,6 @@ import { HumanError } from '../../../../src/sources/humanError';
 import type { StreamReadOptions } from '../../../../src/sources/model/logSource';
 import type { Cluster, LogStream } from '../../../../src/sources/model/logGroup';
 import { SampleSource } from '../../../../src/sources/sample/sampleSource';
-import { all } from '../pages';
 import { listedItems } from '../../../fixtures/listedItems';
 
 async function open(source: SampleSource): Promise<{ cluster: Cluster; streams: LogStream[] }> {
@@ -29,7 +28,7 @@ describe('sample source', () => {
   it('gives the newest page first, its events oldest first', async () => {
     const source = new SampleSource({ pageSize: 7 });
     const { streams } = await open(source);
-    const [page] = await all(source.read(streams[0]!, { direction: 'older' }));
+    const [page] = await Array.fromAsync(source.read(streams[0]!, { direction: 'older' }));
     assert.equal(page!.events.length, 7);
     assert.equal(page!.events.at(-1)!.timestamp, streams[0]!.lastEventTime);
     assert.ok(page!.events[0]!.timestamp <= page!.events[1]!.timestamp);
@@ -40,8 +39,8 @@ describe('sample source', () => {
       const source = new SampleSource({ pageSize });
       const { streams } = await open(source);
       for (const stream of streams) {
-        const older = await all(source.read(stream, { direction: 'older' }));
-        const newer = await all(source.read(stream, { direction: 'newer' }));
+        const older = await Array.fromAsync(source.read(stream, { direction: 'older' }));
+        const newer = await Array.fromAsync(source.read(stream, { direction: 'newer' }));
         const forwards = newer.flatMap(({ events }) => events);
         assert.deepEqual(
           older.toReversed().flatMap(({ events }) => events),
@@ -57,9 +56,9 @@ describe('sample source', () => {
   it('resumes from the token of an earlier page', async () => {
     const source = new SampleSource({ pageSize: 50 });
     const { streams } = await open(source);
-    const pages = await all(source.read(streams[0]!, { direction: 'older' }));
+    const pages = await Array.fromAsync(source.read(streams[0]!, { direction: 'older' }));
     const from = pages[0]!.next!;
-    const rest = await all(source.read(streams[0]!, { direction: 'older', from }));
+    const rest = await Array.fromAsync(source.read(streams[0]!, { direction: 'older', from }));
     assert.deepEqual(rest, pages.slice(1));
   });
 
@@ -72,7 +71,7 @@ describe('sample source', () => {
       { direction: 'newer', from: '' },
       { direction: 'newer', from: 'newer' },
     ] satisfies StreamReadOptions[]) {
-      await assert.rejects(all(source.read(streams[0]!, options)), HumanError);
+      await assert.rejects(Array.fromAsync(source.read(streams[0]!, options)), HumanError);
     }
   });
 
@@ -80,9 +79,9 @@ describe('sample source', () => {
     const source = new SampleSource();
     const { cluster } = await open(source);
     const other = { ...cluster, logGroup: '/aws/cloudhsm/other' };
-    await assert.rejects(all(source.streams(other)), HumanError);
+    await assert.rejects(Array.fromAsync(source.streams(other)), HumanError);
     await assert.rejects(
-      all(source.read({ cluster, name: 'hsm-none' }, { direction: 'older' })),
+      Array.fromAsync(source.read({ cluster, name: 'hsm-none' }, { direction: 'older' })),
       /hsm-none/,
     );
   });
