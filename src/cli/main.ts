@@ -1,3 +1,4 @@
+import './process/oldNode';
 import { homedir } from 'node:os';
 import * as l10n from '@vscode/l10n';
 import { printable } from '../log/text/printable';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFile, spawn } from 'node:child_process';
+import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import * as path from 'node:path';
@@ -31,6 +31,17 @@ describe('the command as a process', () => {
   let folder: TemporaryFolder;
   before(async () => (folder = await temporaryFolder('cloudhsm-cli')));
   after(() => folder.remove());
+
+  it("refuses a Node.js that is older than any editor's, and runs on an editor's @slow", () => {
+    const runOn = (version: string) => {
+      const preload = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
+      const args = ['--import', preload, program, '--version'];
+      return spawnSync(process.execPath, args, { encoding: 'utf8' });
+    };
+    const { status, stderr } = runOn('20.20.2');
+    assert.match(stderr, /^cloudhsm-logs: Node\.js 26 or newer is needed, but .+ is 20\.20\.2\./);
+    assert.deepEqual([status, runOn('22.17.0').status], [2, 0]);
+  });
 
   it('reads a pipe if no file is named, but fails if that is empty @slow', async () => {
     const log = Array.from({ length: 2000 }, (_, index) => event(index, 'CN_LOGIN')).join('');
