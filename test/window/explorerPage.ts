@@ -1,5 +1,7 @@
 import type { FrameLocator, Locator } from 'playwright-core';
+import { testEnvironment } from '../host/testEnvironment';
 import { waitMs } from '../host/timeouts';
+import { oldestVSCode } from '../host/vscodeVersions';
 import { pollMs, type VSCodeWindow } from './vscodeWindow';
 
 /** Page object for the active explorer. */
@@ -87,6 +89,8 @@ export class ExplorerPage {
   async openLink(link: string): Promise<void> {
     await this.window().runCommand('Developer: Open URL');
     await this.window().enter(link);
+    // The newest VS Code trusts a link that is typed into it.
+    if (process.env[testEnvironment.vscode] !== oldestVSCode.name) return;
     const dialog = this.window().page.locator('.monaco-dialog-box');
     await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   }
