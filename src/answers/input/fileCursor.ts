@@ -57,6 +57,11 @@ export class FileCursor {
     this.moveTo(0);
   }
 
+  /** Closes the file before its end. */
+  async close(): Promise<void> {
+    await this.source.return?.();
+  }
+
   private moveTo(at: number): void {
     const run = this.runs[(this.at = at)];
     if (run !== undefined) this.key = orderKey(run.batch, (this.row = run.from), this.key);

@@ -39,6 +39,7 @@ export async function* mergeFileEvents(
   watcher: MergeWatcher,
 ): AsyncGenerator<readonly BatchRun[], void, undefined> {
   const spill = new TextSpill();
+  let heap: MergeHeap<FileCursor> | undefined;
   try {
     const cursors: FileCursor[] = [];
     for (const file of files) {
@@ -47,10 +48,12 @@ export async function* mergeFileEvents(
       if (least !== undefined) cursors.push(new FileCursor(least, cursors.length, sorted.read()));
     }
     // Only the heap keeps the cursors, so that a finished file's last batch is freed.
-    yield* drainHeap(new MergeHeap(cursors.splice(0)));
+    heap = new MergeHeap(cursors.splice(0));
+    yield* drainHeap(heap);
     await watcher.flush();
   } finally {
     spill.close();
+    await Promise.all(heap?.unfinished.map((cursor) => cursor.close()) ?? []);
   }
 }
 

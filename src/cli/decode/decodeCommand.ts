@@ -185,7 +185,10 @@ async function print(
         });
       }
       printed += last - from;
-      if (printed >= limit) return output.flush();
+      if (printed < limit) continue;
+      // The output may still need the files, which leaving the loop closes.
+      await output.flush();
+      return;
     }
     // Show the first events at once, and piped input as it arrives.
     if (!hasFlushed || only?.isSingleUse === true) await output.flush();

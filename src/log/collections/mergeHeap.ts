@@ -14,6 +14,11 @@ export class MergeHeap<Cursor extends MergeCursor<Cursor>> {
       .sort((one, other) => Number(other.isBefore(one)) - Number(one.isBefore(other)));
   }
 
+  /** The cursors that have not reached their ends, in no order. */
+  get unfinished(): readonly Cursor[] {
+    return this.cursors;
+  }
+
   get least(): Cursor | undefined {
     return this.cursors[0];
   }
