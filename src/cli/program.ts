@@ -11,6 +11,7 @@ import type { Io } from './io';
 import { OutOfMemory } from '../answers/input/memory';
 import { expandHome } from './parsing/homeArguments';
 import { expandPatterns } from './parsing/patternArguments';
+import { trackOpenLogs } from './process/openLogs';
 import { version } from './version';
 import { suggestSearch } from './parsing/searchHint';
 import { withoutCachesNamedAsClusters } from './input/operands';
@@ -58,11 +59,12 @@ export async function runProgram(
 }
 
 async function runCommand(command: CliCommand, typed: CommandArgs, io: Io): Promise<number> {
+  const { open, closeAll } = trackOpenLogs(io);
   try {
     const takesFiles = command.operands?.startsWith('FILE…') === true;
     const args = takesFiles ? await withoutCachesNamedAsClusters(typed, io) : typed;
     suggestSearch(command, args, io);
-    return await command.run(args, withColours(io, args));
+    return await command.run(args, withColours({ ...io, open }, args));
   } catch (error) {
     if (!(error instanceof OutOfMemory || error instanceof UnusableOption)) throw error;
     io.markIncomplete?.();
@@ -70,6 +72,7 @@ async function runCommand(command: CliCommand, typed: CommandArgs, io: Io): Prom
     return exitCodes.failed;
   } finally {
     io.status?.('');
+    await closeAll();
   }
 }
 

@@ -26,8 +26,9 @@ export async function* readFileChunks(
     yield readFileSync(path);
     return;
   }
-  if (known.isFIFO() && process.pid === 1) {
-    // No signal kills a container's first process, and its exit would wait for a read in the thread pool.
+  if (known.isFIFO() && process.platform === 'linux') {
+    // A read in the thread pool cannot be cancelled, so a silent pipe would stay open and hold up the exit.
+    // Other systems may not tell a socket that a named pipe has ended.
     const { Socket } = process.getBuiltinModule('node:net');
     const fd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
     yield* new Socket({
@@ -38,7 +39,11 @@ export async function* readFileChunks(
     return;
   }
   const file = await open(path);
-  const { size } = await file.stat(); // 0 for a pipe
+  // The size of a pipe is 0.
+  const { size } = await file.stat().catch(async (error: unknown) => {
+    await file.close();
+    throw error;
+  });
   const stream = file.createReadStream({
     highWaterMark: chunkBytes,
     ...(signal && { signal }),
@@ -52,7 +57,8 @@ export async function* readFileChunks(
     }
   } finally {
     // The stream closes it only later, and Windows keeps an open file in place. A pipe may never answer.
-    if (known.isFile()) await file.close();
+    if (known.isFile() && !stream.closed)
+      await new Promise<void>((resolve) => stream.once('close', resolve));
   }
   if (read < size) throw truncatedFileError(read);
 }

@@ -69,7 +69,11 @@ export class ByteQueue {
     }
   }
 
+  /** Closes the source. If a chunk is on its way, that happens once it arrives, and is not waited for. */
   async close(): Promise<void> {
-    await this.chunks.return?.();
+    const closing = this.chunks.return?.();
+    // A pipe may stay silent for ever, and nobody is left to hear of an error.
+    if (this.arriving === undefined) await closing;
+    else closing?.catch(() => undefined);
   }
 }

@@ -61,7 +61,7 @@ export interface OpenedLog {
   parts(least: number): AsyncGenerator<LogPart, void, undefined>;
   /** The step before `parts`, for any container: its records, not yet indexed. */
   records(least?: number): AsyncGenerator<Unwrapped, void, undefined>;
-  /** Closes the file without reading it. */
+  /** Closes the file, however much of it was read. Whoever opens a log must call it. It never waits for a pipe. */
   close(): Promise<void>;
 }
 
@@ -102,7 +102,10 @@ export async function openLog(
   // A pipe cannot be reread.
   const isFile = member !== undefined || stats?.isFile() === true;
   const again = isFile ? (offset: number) => readStoredChunks(stored, signal, offset) : undefined;
-  const bytes = path === '-' ? standardInput : readStoredChunks(stored, signal);
+  // Only a signal ends a read that waits for a silent pipe.
+  const closing = isFile ? undefined : new AbortController();
+  const ended = closing && AbortSignal.any([closing.signal, ...(signal ? [signal] : [])]);
+  const bytes = path === '-' ? standardInput : readStoredChunks(stored, ended ?? signal);
   const source = options.onBytes === undefined ? bytes : observeChunks(bytes, options.onBytes);
   const packed = new ByteQueue(source);
   const limits = { ...defaultUnpackLimits, ...options.limits };
@@ -115,7 +118,12 @@ export async function openLog(
   await (isFile ? fullHead : Promise.race([fullHead, sleep(headMs, undefined, { ref: false })]));
   const utf8 = await Utf8.of(queue, options.isMixed);
   const { chunks, isOriginal, mark } = utf8;
-  const { head, container } = await recognise(chunks, reading, options);
+  const close = (): Promise<void> => queue.close().finally(() => closing?.abort());
+  const closeAndThrow = async (error: unknown): Promise<never> => {
+    await close();
+    throw error;
+  };
+  const { head, container } = await recognise(chunks, reading, options).catch(closeAndThrow);
   const hasLocations = isOriginal && !isCompressed;
   const isRaw = container.name === 'raw' && isOriginal && hasBareReturns(head, true) !== true;
   const decoded = { head, utf8, signal };
@@ -125,7 +133,7 @@ export async function openLog(
     withLocations: hasLocations,
     offset: mark,
     gunzip: (record) => gunzipRecord(record, recordMeter),
-    ...(await container.load?.()),
+    ...(await container.load?.().catch(closeAndThrow)),
   });
   const records = (least = 1) => readRecords(decoded, unwrapper, reading, least);
   return {
@@ -143,10 +151,7 @@ export async function openLog(
         ? indexChunks(readText(decoded), !isFile, hasLocations ? mark : undefined, series)
         : indexRecords(records(least), series),
     records,
-    close: async () => {
-      await chunks.return();
-      await queue.close();
-    },
+    close,
   };
 }
 
