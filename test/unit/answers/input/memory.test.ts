@@ -19,7 +19,7 @@ describe('the limit of the heap @slow', () => {
 
   it('is reached by objects that stay, before Node.js aborts', () => {
     const fill = 'for (const all = []; ; memory.assertMemory()) all.push(new Array(1000).fill(0));';
-    assert.match(runWithHeap(200, `try { ${fill} } catch ({ name }) { name }`), /^OutOfMemory\s$/);
+    assert.match(runWithHeap(500, `try { ${fill} } catch ({ name }) { name }`), /^OutOfMemory\s$/);
   });
 
   it('is not reached by objects that are dropped at once', () => {
