@@ -30,5 +30,5 @@ export async function createCertificate(hosts: readonly string[]): Promise<Certi
 export async function trustCertificate({ cert }: Certificate, folder: string) {
   const file = path.join(folder, 'trusted.pem');
   await writeFile(file, cert);
-  return { AWS_CA_BUNDLE: file };
+  return { AWS_CA_BUNDLE: file, NODE_EXTRA_CA_CERTS: '' };
 }

@@ -128,22 +128,20 @@ describe('a connection while a proxy is set', () => {
     await assert.rejects(connectTo(remote)(), /certificate .* is not trusted/);
   });
 
-  for (const variable of ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_FILE']) {
-    it(`trusts ${variable} and AWS_CA_BUNDLE at once @slow`, async function () {
-      const isSystemStore = variable === 'SSL_CERT_FILE';
-      if (isSystemStore && process.platform !== 'linux')
+  for (const [store, variable, settings] of [
+    ['NODE_EXTRA_CA_CERTS', 'NODE_EXTRA_CA_CERTS', {}],
+    ["the system's store", 'SSL_CERT_FILE', { NODE_USE_SYSTEM_CA: '1' }],
+    ["OpenSSL's store", 'SSL_CERT_FILE', { NODE_OPTIONS: '--use-openssl-ca' }],
+  ] as const) {
+    it(`trusts ${store} and AWS_CA_BUNDLE at once @slow`, async function () {
+      if (variable === 'SSL_CERT_FILE' && process.platform !== 'linux')
         skip(this, "only on Linux does a variable name the system's trust store");
       const ofProxy = await createCertificate(['127.0.0.1']);
       await proxy.stop();
       await useProxy(ofProxy);
       const file = path.join(folder.path, 'proxy.pem');
       await writeFile(file, ofProxy.cert);
-      const env = {
-        ...process.env,
-        NODE_EXTRA_CA_CERTS: '',
-        NODE_USE_SYSTEM_CA: isSystemStore ? '1' : '',
-        [variable]: file,
-      };
+      const env = { ...process.env, ...settings, [variable]: file };
       const args = [program, 'clusters', '--region', 'us-east-1', '--endpoint', remote];
       const { stdout } = await promisify(execFile)(process.execPath, args, { env });
       assert.match(stdout, /cluster-a/);

@@ -199,20 +199,27 @@ describe('a profile', () => {
   });
 
   it('adds its ca_bundle to the trusted certificates', async () => {
-    files.setEnvironment({ AWS_CA_BUNDLE: '' });
+    files.setEnvironment({ NODE_EXTRA_CA_CERTS: '', AWS_CA_BUNDLE: '' });
     await write('[profile p]\nca_bundle = TOKEN');
     const { requestHandler } = await buildClientSettings(connection);
     assert.match(JSON.stringify(requestHandler), /END CERTIFICATE-+","token"\]/);
   });
 
   it('keeps the public roots beside its ca_bundle if Node.js lists no default', async () => {
-    files.setEnvironment({ AWS_CA_BUNDLE: '' });
+    files.setEnvironment({ NODE_EXTRA_CA_CERTS: '', AWS_CA_BUNDLE: '' });
     await write('[profile p]\nca_bundle = TOKEN');
     const listing = mock.method(tls, 'getCACertificates', () => []);
     const { requestHandler } = await buildClientSettings(connection).finally(() =>
       listing.mock.restore(),
     );
     assert.ok(JSON.stringify(requestHandler).includes(JSON.stringify(tls.rootCertificates[0])));
+  });
+
+  it('leaves the certificates to the editor if NODE_EXTRA_CA_CERTS is set', async () => {
+    files.setEnvironment({ NODE_EXTRA_CA_CERTS: 'extra.pem', AWS_CA_BUNDLE: '' });
+    await write('[profile p]\nca_bundle = TOKEN');
+    const { requestHandler } = await buildClientSettings(connection);
+    assert.doesNotMatch(JSON.stringify(requestHandler), /CERTIFICATE/);
   });
 
   it('has a longer connection timeout in the editor, which first looks for the proxy', async () => {
