@@ -4,6 +4,13 @@
 export const base64 = String.raw`(?:[A-Za-z\d+/=]|%[23][BDFbdf]|\\\/|\\u00[23][BDbd])`;
 /** Rules out what only looks like Base64: a handle, a path, or a name such as `UserLoginFailure`. */
 export const noIdentifier = String.raw`(?!(?:0x[\dA-Fa-f]{1,64}|[a-z]{0,16}(?:[A-Z/][a-z]{2,16}\d{0,4}|PKCS\d\d?|AWS|HSM|PEM|No){2,8}[A-Z]{0,3})(?!${base64}))`;
+const padding = String.raw`(?:=|%3[Dd]|\\{1,8}u003[Dd])`;
+/** Base64 with its padding or longer than a key's label can be, or at least 16 bytes in hexadecimal. */
+export const encodedBytes = [
+  String.raw`(?:(?!${padding})${base64}|[_-]){20,}${padding}{1,2}(?![\w=])`,
+  `${base64}{128,}`,
+  String.raw`(?:0x)?[\dA-Fa-f]{32,}(?![A-Za-z\d])`,
+].join('|');
 /** What a logger or syslog makes of the line breaks of PEM. */
 const pemBreak = String.raw`(?:[\s,|]|\\{1,8}[nr]|#01[25]|&#(?:1[03]|x[ADad]);|<br ?\/?>){0,64}`;
 const pemHeaders = String.raw`Proc-Type: 4,ENCRYPTED${pemBreak}DEK-Info: [\w-]{1,32},`;

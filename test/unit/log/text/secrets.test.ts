@@ -51,6 +51,7 @@ const examples: Record<PatternName, string> = {
   slashOption: 'signtool sign /p hunter22',
   userOption: 'curl -u bob:hunter22',
   beforeAtSign: 'https://bob:hunter22@example.com',
+  urlWithoutUser: 'redis://:hunter22@example.com',
   quotedBeforeAtSign: '"bob:hunter22 hunter22@library"',
   escapedSpaces: 'HSM_PASSWORD=****\\ hunter22',
   restOfCmdSet: 'set HSM_PASSWORD=**** hunter22',
@@ -60,6 +61,8 @@ const examples: Record<PatternName, string> = {
   sessionToken: 'AWS_SESSION_TOKEN=hunter22/hunter22==',
   bareSessionToken: '"Token": "IQoJb3JpZ2luhunter22"',
   privateKey: '-----BEGIN PRIVATE KEY----- MIIEhunter22hunter22 hunter22 -----END PRIVATE KEY-----',
+  bearerToken: 'refused Bearer hunter22hunter22hunter22',
+  keyBytes: 'aesKey=hunter22hunter22hunter==',
   afterTab: 'password=****\thunter22',
 };
 
@@ -272,6 +275,9 @@ describe('a private key or another secret without the name of a password', () =>
       sessionToken,
       bareSessionToken,
       privateKey,
+      examples.urlWithoutUser,
+      examples.bearerToken,
+      examples.keyBytes,
     ];
     const lines = texts.flatMap((text) => `${'is up\n'.repeat(20)}${text}`.split('\n'));
     for (const wrap of [

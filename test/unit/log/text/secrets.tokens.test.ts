@@ -66,6 +66,21 @@ const masked = [
   `GET /cb?auth=Bearer%20«${jwt}»`,
   `x-amzn-oidc-data «${jwtHeader}==.eyJzdWIiOiJhIn0=.${token}==»`,
   `decrypting «${jwtHeader}..${token}.${token}.${token}»`,
+  `sign failed for Bearer «hvs.${token}${token}»`,
+  `GET /cb?auth=bearer%20«${key}»&x=1`,
+  `Bearer «Qm7x+TpLw/RvKd+TpLwRvK==»`,
+  `redis://:«${token}»@cache:6379/0`,
+  `redis://:«143143»@[::1]`,
+  `aesKey=«${key}»`,
+  `AES_KEY = «0x${key}»`,
+  `{"securityToken":"«${token}+/Ab3w==»","slot":1}`,
+  `Config(clientToken: '«${key}${key}»')`,
+  `signer --private-key «${key}»`,
+  `<accessKey>«${token}-_${token}Ab3wAb3wA=»</accessKey>`,
+  `GET /a?aesKey=«${token}%2BAb3wA%3D%3D»&x=1`,
+  String.raw`{"aesKey":"«${token}Ab3wAw\u003d\u003d»"}`,
+  // A key on P-256 has 138 bytes in PKCS #8, which need no padding.
+  `privateKey=«${token.repeat(11)}Ab3wAb3w»`,
 ];
 
 /** A variable was not set, so the token is empty. */
@@ -106,6 +121,11 @@ const causesAfterValues = [
   `{"cookie": «"x=${token}; csrf_secret=abc"»,"err":"CKR_DEVICE_ERROR"}`,
   `«${jwt}»: CKR_SIGNATURE_INVALID`,
   `«${jwt}».CKR_SIGNATURE_INVALID`,
+  `aesKey=«${key}»:CKR_DEVICE_ERROR`,
+  `Bearer «${key}»,rv=CKR_DEVICE_ERROR`,
+  // A password may begin like a cause.
+  `Invalid PIN: «pkcs11.exceptions.Pin!${token}»`,
+  `bad secret: «pkcs11.exceptions.PinLocked,${token}»`,
 ];
 
 const unchanged = [
@@ -134,6 +154,13 @@ const unchanged = [
   ...['    id_token = session.sign(key, data)', 'cannot sign id_token:\nRET_MXN_AUTH_FAILED'],
   ...['at com.example.KeyJwtSignerFactory.create.run', 'jwt=expired'],
   ...causes.flatMap((one) => [`Error signing access token: ${one}`, `cannot read cookie: ${one}`]),
+  ...['Invalid PIN: pkcs11.exceptions.PinLocked', 'PIN: pkcs11.exceptions.PinLocked'],
+  '{"msg":"Failed to decrypt secret: pkcs11.exceptions.DeviceRemoved()","slot":1}',
+  ...['Bearer token is missing', 'Bearer realm="signer"', 'Bearer JwtAuthenticationTokenFilter'],
+  ...['tcp://:2223,owner=ops@example.com', 'http://:8080/users/ops@example.com'],
+  ...['privateKey=RootCaEcP384SigningKey2026', 'privateKey=/Users/jo/MyCa/RootCaKey/current'],
+  ...['aesKey=0x0000000000280dc8', 'accessKey=AKIAIOSFODNN7EXAMPLE', `privateKeyId=${key}`],
+  ...['clientToken=550e8400-e29b-41d4-a716-446655440000', 'aesKey: CKA_WRAP_WITH_TRUSTED=true'],
 ];
 
 function assertMasks(marked: string): void {
