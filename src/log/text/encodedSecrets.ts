@@ -5,7 +5,10 @@ export const base64 = String.raw`(?:[A-Za-z\d+/=]|%[23][BDFbdf]|\\\/|\\u00[23][B
 /** Rules out what only looks like Base64: a handle, a path, or a name such as `UserLoginFailure`. */
 export const noIdentifier = String.raw`(?!(?:0x[\dA-Fa-f]{1,64}|[a-z]{0,16}(?:[A-Z/][a-z]{2,16}\d{0,4}|PKCS\d\d?|AWS|HSM|PEM|No){2,8}[A-Z]{0,3})(?!${base64}))`;
 const padding = String.raw`(?:=|%3[Dd]|\\{1,8}u003[Dd])`;
-/** Base64 with its padding or longer than a key's label can be, or at least 16 bytes in hexadecimal. */
+/**
+ * Base64 with its padding or longer than a key's label can be, or at least 16 bytes in hexadecimal.
+ * Source of the label's 127 characters: CloudHSM User Guide, key generate-symmetric aes.
+ */
 export const encodedBytes = [
   String.raw`(?:(?!${padding})${base64}|[_-]){20,}${padding}{1,2}(?![\w=])`,
   `${base64}{128,}`,
