@@ -22,7 +22,7 @@ import {
   waitUntilActive,
 } from './editorTabs';
 import { readAhead } from './readAhead';
-import { offerCancelWhileBlank } from './slowReads';
+import { offerCancelWhileWaiting } from './slowReads';
 import { TabStates } from './tabStates';
 import { HeldExplorerLogs } from './heldLogs';
 import { ExplorerTab } from './explorerTab';
@@ -193,7 +193,7 @@ export class ExplorerEditors implements vscode.CustomReadonlyEditorProvider<Expl
       if (panel.active && this.recent.delete(tab)) this.recent.add(tab);
     });
     const followed = this.host.knownListings.follow(uri, document.source.loading);
-    const offers = offerCancelWhileBlank(tab, panel, this.host.streams.tabFetches);
+    const offers = offerCancelWhileWaiting(tab, panel, this.host.streams.tabFetches);
     void this.listHsms(tab);
     panel.onDidDispose(() => {
       followed.dispose();

@@ -42,8 +42,8 @@ export function offerCancel(
   });
 }
 
-/** Makes that offer whenever an explorer is in sight, and is waiting for its first events. */
-export function offerCancelWhileBlank(
+/** Makes that offer whenever an explorer is in sight, and is waiting for its first events or is trying again. */
+export function offerCancelWhileWaiting(
   tab: ExplorerTab,
   panel: vscode.WebviewPanel,
   tabFetches: TabFetches,
@@ -51,7 +51,8 @@ export function offerCancelWhileBlank(
   const { loading } = tab.document.source;
   let offer: AbortController | undefined;
   const update = (): void => {
-    if (!panel.visible || !loading.isReading || hasEvents(loading.loaded)) {
+    const mayHang = loading.hasLastReadFailed || !hasEvents(loading.loaded);
+    if (!panel.visible || !loading.isReading || !mayHang) {
       offer?.abort();
       offer = undefined;
     } else if (offer === undefined) {

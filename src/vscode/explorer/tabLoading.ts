@@ -17,6 +17,8 @@ export class TabLoading implements vscode.Disposable {
   loaded: LoadedLogs = { logs: [], edition: 0, progressText: '' };
   /** Why the last read was incomplete. */
   error: HumanError | undefined;
+  /** Unlike `error`, this stays set while the read is repeated. */
+  hasLastReadFailed = false;
   isSuspended = false;
   /** Ends all reads, when the logs are closed or suspended. */
   private lifetime = new AbortController();
@@ -69,6 +71,7 @@ export class TabLoading implements vscode.Disposable {
     this.waiting++;
     this.queue = loadQueue.enqueue({ loader: this, isVisible, read }).then(() => {
       this.waiting--;
+      this.hasLastReadFailed = this.error !== undefined;
       this.changes.fire();
     });
     this.changes.fire();

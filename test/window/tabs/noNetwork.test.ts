@@ -145,6 +145,19 @@ describe('a tab that is restored while AWS does not answer', () => {
     await explorer.waitForCoverage(/^8 events/);
   });
 
+  it('offers Cancel again if the explorer tries again in vain, and keeps its events', async () => {
+    await openDecoded();
+    await reloadOffline();
+    await cancel();
+    await explorer.waitForCoverage(/^6 events.*was cancelled/s);
+    await toasts('Still fetching').waitFor({ state: 'detached' });
+    await explorer.page.getByRole('button', { name: 'Try Again' }).click();
+    await window().notification(`Still fetching ${stream}.`);
+    await takePicture(window(), 'offline-explorer-again');
+    await cancel();
+    await explorer.waitForCoverage(/^6 events.*was cancelled/s);
+  });
+
   it('offers Cancel again if the explorer’s cached events are then shown as text', async () => {
     await openDecoded();
     await reloadOffline();
@@ -265,6 +278,23 @@ describe('a tab that is restored while AWS does not answer', () => {
       await waitForNoLine(reason);
       await incomplete().waitFor({ state: 'hidden' });
     });
+
+    for (const [source, open] of [
+      ['an explorer', openDecoded],
+      ['a stream', () => openRaw(stream)],
+    ] as const)
+      it(`says so on Cancel in the decoded text of ${source} that had been scrolled`, async () => {
+        lab.deliver(1, 200);
+        await open();
+        await showAsText();
+        await window().goToLine(150);
+        await lab.connect(lab.otherAccount);
+        lab.otherAccount.faults.hold();
+        await reloadOffline();
+        await cancel();
+        await waitForLine(reason);
+        await takePicture(window(), 'offline-nothing-scrolled');
+      });
 
     it('gives the reason once if AWS then refuses', async () => {
       await openRaw(emptyStream);
