@@ -167,6 +167,25 @@ describe('the incident of a new job', () => {
     return (await audit({ ...logsWith(commands), rules }, '--rules', 'rules')).code;
   };
 
+  it('names no exception if each night has new keys, and the manual’s accepts only those', async () => {
+    const manual = readFileSync(path.join(projectRoot, 'docs/rules-file.md'), 'utf8');
+    const example = /works on new keys\n[^]*?"exceptions": \[([^]*?)\n {2}\]/.exec(manual)?.[1];
+    const exception = example?.replace('key_issuer', 'app');
+    const nights = [1, 2, 3, 4].flatMap((night) => {
+      const [start, session] = [startSecond + night * day, `${900 + night}.1`];
+      const work = Array.from({ length: 12 }, (_, at) => [
+        ...onBothHsms(start + 2 * at, `${session} GENERATE_KEY ${300000 + 20 * night + at}`),
+        `${start + 2 * at + 1} a ${session} WRAP_KEY ${300000 + 20 * night + at}`,
+      ]);
+      return [...onBothHsms(start - 1, `${session} LOGIN app`), ...work.flat()];
+    });
+    assert.equal((await audit(logsWith(nights))).code, 1);
+    assert.equal(await exceptionIn(nights), undefined);
+    assert.equal(await exitCodeWith(exception, nights), 0);
+    const theft = exportsEvery(0, 1, [300020], startSecond + 2 * day + minute);
+    assert.equal(await exitCodeWith(exception, [...nights, ...theft]), 1);
+  });
+
   it('names an exception that accepts the job, but not a key that was exported briefly beside it', async () => {
     const theft = exportsEvery(5, 2, [262999], startSecond + 7 * minute);
     const exception = await exceptionIn([...job(1), ...theft]);
