@@ -239,7 +239,7 @@ describe('verify', () => {
       }
     });
 
-    for (const release of ['0.15.2', '0.16.0'])
+    for (const release of ['0.15.2', '0.16.0', '0.16.1'])
       it(`reads the evidence of ${release}, and verifies against it and its checkpoint`, async () => {
         const folder = `test/fixtures/released/evidence-${release}`;
         for (const [logs, against] of [
@@ -259,6 +259,17 @@ describe('verify', () => {
       assert.equal(code, 0);
       assert.match(stdout, /^Events: 4 same\.$/m);
       assert.equal(parseCheckpoint(readFileSync(against, 'utf8')).previous?.length, 64);
+    });
+
+    it('verifies against a checkpoint of 0.16.1, and reads its retention', async () => {
+      const against = 'test/fixtures/released/checkpoint-0.16.1.json';
+      const { code, stdout } = await runOnDisk(['verify', log, '--against', against]);
+      assert.equal(code, 0);
+      assert.match(stdout, /^Events: 4 same\.$/m);
+      assert.deepEqual(parseCheckpoint(readFileSync(against, 'utf8')).expiry, {
+        days: 400,
+        before: Date.parse('2025-12-04T15:29:00.218Z'),
+      });
     });
 
     it('verifies against a checkpoint of 0.12.0, and reads its cluster, predecessor and retention', async () => {
