@@ -61,7 +61,7 @@ const examples: Record<PatternName, string> = {
   sessionToken: 'AWS_SESSION_TOKEN=hunter22/hunter22==',
   bareSessionToken: '"Token": "IQoJb3JpZ2luhunter22"',
   privateKey: '-----BEGIN PRIVATE KEY----- MIIEhunter22hunter22 hunter22 -----END PRIVATE KEY-----',
-  bearerToken: 'refused Bearer hunter22hunter22hunter22',
+  bearerToken: 'refused Bearer 7hunter22hunter22hunter22',
   keyBytes: 'aesKey=hunter22hunter22hunter==',
   afterTab: 'password=****\thunter22',
 };
