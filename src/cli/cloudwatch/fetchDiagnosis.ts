@@ -17,18 +17,21 @@ type Entries = Parameters<typeof filterEntries>[1];
 export class FetchDiagnosis {
   private readonly diagnoser: SearchDiagnoser;
   private readonly tally = new ValueTally();
+  /** Whether the search matches an event. Options such as `--text` may still leave that event out, which is no fault of its terms. */
+  hasFound = false;
 
-  constructor(where: Search) {
+  constructor(private readonly where: Search) {
     this.diagnoser = new SearchDiagnoser(where);
   }
 
-  /** @param found how many of the entries the search finds */
-  observe(entries: Entries, found: number): void {
+  observe(entries: Entries): void {
     if (!this.diagnoser.hasDoubts) return;
     function* count(where: Search): Steps<Matches> {
       yield;
       return { count: filterEntries({ where }, entries).length };
     }
+    const found = atOnce(count(this.where)).count;
+    this.hasFound ||= found > 0;
     atOnce(this.diagnoser.observe(found, count));
     const { table, context } = indexFetchedEvents(entries);
     this.tally.add({ table, name: context.stream });

@@ -10,6 +10,18 @@ const toIso = (usecs: number): string => new Date(usecs / 1000).toISOString();
 /** The period begins at second 9000 of a script. */
 const period = ['--since', toIso(scriptStartUsecs + 9000e6)];
 
+function seedTexts(endpoint: Endpoint, group: string, texts: ReadonlyMap<string, string>): void {
+  for (const [name, text] of texts) {
+    const events = text.split(/(?<=\n)\n/).filter((one) => one !== '');
+    const timeMs = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
+    endpoint.store.seed(
+      group,
+      name,
+      events.map((message) => ({ timestamp: timeMs(message), message })),
+    );
+  }
+}
+
 describe('a search by sender in CloudWatch', () => {
   let endpoint: Endpoint;
   const { run, seed } = useGroupEndpoint(logGroup, (one) => (endpoint = one));
@@ -19,15 +31,7 @@ describe('a search by sender in CloudWatch', () => {
   }
 
   function seedFrom(startUsecs: number, lines: readonly string[]): void {
-    for (const [name, text] of scriptedTexts(lines, startUsecs)) {
-      const events = text.split(/(?<=\n)\n/).filter((one) => one !== '');
-      const timeMs = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
-      endpoint.store.seed(
-        logGroup,
-        name,
-        events.map((message) => ({ timestamp: timeMs(message), message })),
-      );
-    }
+    seedTexts(endpoint, logGroup, scriptedTexts(lines, startUsecs));
   }
 
   /** Each match as its time, HSM and sender. */
@@ -227,10 +231,41 @@ describe('a search by sender in CloudWatch', () => {
     assert.deepEqual(starts, [floorMs, floorMs]);
   });
 
-  it('lets CloudWatch filter by --text beside a plain word', async () => {
-    seedScript('0 a 1.1 LOGIN alice', '9001 a 1.1 WRAP_KEY 8');
-    await find('search', '--text', 'CKR_DEVICE_ERROR', '--where', 'keepalive', ...period);
-    assert.equal(searches()[0]?.filterPattern, '"CKR_DEVICE_ERROR"');
+  it('finds a sender by a word that describes commands too @slow', async () => {
+    const users = ['signing_app', 'backup_svc', 'sync_worker', 'officer_kim', 'web_client'];
+    seedScript(
+      ...users.map((user, at) => `${at} a ${at + 1}.1 LOGIN ${user}`),
+      ...users.flatMap((_, at) => exports(at + 1, 9001 + at, 1)),
+    );
+    for (const word of ['signing', 'backup', 'sync', 'officer', 'client']) {
+      const where = `${word} opcode:CN_WRAP_KEY`;
+      assert.equal(await compareWithDecode('search', '--where', where, ...period), 1);
+    }
+    assert.equal(await compareWithDecode('fetch', '--where=-backup', ...period), 4);
+  });
+
+  it('finds a sender by a plain word beside --text', async () => {
+    seedScript('0 a 1.1 LOGIN alice', '9001 a 1.1 WRAP_KEY 8', '9002 a 1.1 DESTROY_OBJECT 8');
+    const { rows } = await find('search', '--text', 'CN_WRAP_KEY', '--where', 'ali', ...period);
+    assert.equal(rows.length, 1);
+  });
+
+  it('gives the hints on case and spacing for --text beside a word, and does not blame the word', async () => {
+    seedScript('0 a 1.1 LOGIN alice', '9001 a 1.1 DESTROY_OBJECT 8');
+    for (const word of ['deleted', 'alice']) {
+      const { stderr } = await find('search', '--text', 'opcode :', '--where', word, ...period);
+      assert.match(stderr, /No event matches\..*case-sensitive.*tabs before a colon/s);
+      assert.doesNotMatch(stderr, new RegExp(word));
+    }
+  });
+
+  it('says nothing about senders in a search for a word that no name has', async () => {
+    seedScript('0 a 1.1 -', '9001 a 1.1 DESTROY_OBJECT 8', '9002 a 1.1 WRAP_KEY 7');
+    for (const word of ['deleted', 'password']) {
+      const { stderr } = await find('search', '--failed', '--where', word, ...period);
+      assert.match(stderr, /No event matches\./);
+      assert.doesNotMatch(stderr, /sender|deleted/);
+    }
   });
 
   it('asks for the logins of an HSM that can vouch for a gap in the period @slow', async () => {
@@ -248,6 +283,7 @@ describe('a search by sender in CloudWatch', () => {
     ['decode'],
     ['summary'],
     ['count', '--by', 'who'],
+    ['audit', '--no-cloudtrail'],
   ] as const) {
     it(`says in ${command} how many events without a known login could match @slow`, async () => {
       seedScript(
@@ -263,6 +299,8 @@ describe('a search by sender in CloudWatch', () => {
       assert.equal(await countFor('nosuchword'), undefined);
       assert.equal(await countFor('by:alice OR opcode:CN_WRAP_KEY'), '1');
       assert.equal(await countFor('-by:alice'), undefined);
+      assert.equal(await countFor('by:alice deleted'), '1');
+      assert.equal(await countFor('alice -bob'), '4');
     });
   }
 
@@ -310,11 +348,12 @@ describe('a search by sender in CloudWatch', () => {
 
 describe('a plain word in a log group that is not a cluster’s', () => {
   let endpoint: Endpoint;
-  const { run } = useGroupEndpoint('/app/client', (one) => (endpoint = one));
+  const { run } = useGroupEndpoint('/central/audit', (one) => (endpoint = one));
 
-  it('does not make the search read every event', async () => {
-    endpoint.store.seed('/app/client', 'web', [{ timestamp: Date.now(), message: 'keepalive' }]);
-    const { stderr } = await run(['search', '--failed', '--where', 'keepalive']);
-    assert.match(stderr, /CloudWatch sends the events with/);
+  it('finds a sender in a copy of the audit log', async () => {
+    const texts = scriptedTexts(['0 a 1.1 LOGIN alice', '9001 a 1.1 WRAP_KEY 8']);
+    seedTexts(endpoint, '/central/audit', texts);
+    const { stdout } = await run(['search', '--where', 'alice', ...period]);
+    assert.match(stdout, /CN_WRAP_KEY/);
   });
 });

@@ -18,6 +18,7 @@ import { startProxy } from '../../../endpoint/proxy';
 import { type Endpoint, startEndpoint } from '../../../endpoint/server';
 import { auditLog, auditText, loginOf } from '../../../extension/auditTexts';
 import { Assistant, revisions, type Row } from '../../../fixtures/assistant';
+import { scriptedTexts } from '../../../fixtures/cluster/scriptedLog';
 import { hostileLog, hostileTexts } from '../../../fixtures/hostileTexts';
 import { namesLog, typedPassword, passwordParts } from '../../../fixtures/passwordsAsNames';
 import { secret } from '../../../fixtures/typedPasswords';
@@ -111,6 +112,13 @@ describe('the MCP server', () => {
     }
     assert.match(await assistant.error('explain', { text: '' }), /text/);
     assert.match(await assistant.error('events', { unknown: '' }), /unknown/);
+  });
+
+  it('says in the history of a user how many events have an unknown sender', async () => {
+    const [text = ''] = scriptedTexts(['0 a 1.1 -', '1 a 1.1 WRAP_KEY 7']).values();
+    const assistant = await start([folderWith({ 'hsm-aaaaaaaaaaa.log': text })]);
+    const { untrusted } = await assistant.page('history', { user: 'alice' });
+    assert.match(untrusted.notes.join(), /1 event could match/);
   });
 
   it('gives the history of the empty user name if nothing else is asked for', async () => {

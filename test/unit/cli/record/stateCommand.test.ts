@@ -51,7 +51,12 @@ const files: Readonly<Record<string, Content>> = Object.fromEntries(
 async function report(command: string, ...options: readonly string[]): Promise<Report> {
   const args = [command, '--format', 'json', ...options, ...Object.keys(files)];
   const { code, stdout, stderr } = await runCommand(args, files);
-  assert.deepEqual([code, stderr], [0, '']);
+  assert.equal(code, 0);
+  // One command of the story has no login.
+  assert.match(
+    stderr,
+    options.includes('--user') ? /^cloudhsm-logs: 1 event could match.*\n$/ : /^$/,
+  );
   return JSON.parse(stdout) as Report;
 }
 

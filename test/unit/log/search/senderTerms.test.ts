@@ -15,15 +15,9 @@ describe('a plain word', () => {
     assert.equal(selectNames(words), words);
   });
 
-  it('is no name if it only describes commands', () => {
-    const words = 'deleted delet* password *wrap* Login officer DESTROY_OBJECT quorum export';
-    assert.equal(selectNames(words), '');
-  });
-
-  it('is no name if it is an inflection of such a word, or a usual word for a failure', () => {
-    const words =
-      'exports logins deletes deleting wrapped unwrapping del errors failures refused denied';
-    assert.equal(selectNames(words), '');
+  it('can be part of a name although it describes commands too', () => {
+    const words = 'deleted delet* password *wrap* Login officer signing backup sync client denied';
+    assert.equal(selectNames(words), words);
   });
 
   it('is no name if it is a number, an outcome, an HSM or a constant', () => {
