@@ -4,6 +4,7 @@ import type { RequestLog } from '../sources/cloudwatch/calls/requestLog';
 import { RequestRates } from '../sources/cloudwatch/calls/requestRates';
 import { CloudWatchSource } from '../sources/cloudwatch/cloudWatchSource';
 import { MfaSessions } from '../sources/cloudwatch/credentials/mfaSessions';
+import { KeptSafety } from '../sources/clusterHealth/keptSafety';
 import { Connections } from '../sources/connections/connections';
 import { LazySource } from '../sources/model/lazySource';
 import { ConfigValue } from './platform/configValue';
@@ -47,6 +48,7 @@ export function openAwsAccess(watchRequest: ClusterTree['watchRequest'], request
     connections,
     clientOptions,
     retries,
+    keptSafety: new KeptSafety(),
     sourceOf,
     promptingSourceOf,
     allowPrompts,

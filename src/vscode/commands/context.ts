@@ -21,6 +21,7 @@ import type { ClusterTree } from '../tree/clusterTree';
 import type { ClientOptions } from '../../sources/cloudwatch/calls/clientSettings';
 import type { AwsProfile } from '../../sources/cloudwatch/credentials/profiles';
 import type { TeamRules } from '../problems/teamRules';
+import type { KeptSafety } from '../../sources/clusterHealth/keptSafety';
 import type { Connections } from '../../sources/connections/connections';
 import type { ConnectionRetries } from '../platform/connectionRetries';
 import type { ConfigValue } from '../platform/configValue';
@@ -36,6 +37,7 @@ export interface CommandContext {
   readonly noLogs: NoLogsDocuments;
   /** Finds a connection's source by name. */
   readonly sourceOf: FindSource;
+  readonly keptSafety: KeptSafety;
   /** The logs behind decoded views and exports. */
   readonly logs: SourceLogs;
   readonly legacyDocuments: LegacyDocuments;

@@ -1,7 +1,9 @@
 import * as assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { readdir, readFile, utimes, writeFile } from 'node:fs/promises';
 import * as vscode from 'vscode';
 import { formatEventCount } from '../../../src/log/text/quantities';
+import { hourMs } from '../../../src/log/time/units';
 import { readRawSource } from '../../../src/vscode/commands/export/rawSource';
 import { decodedViewUri } from '../../../src/vscode/addresses/decodedAddress';
 import { clusterUri } from '../../../src/vscode/addresses/explorerAddress';
@@ -54,12 +56,16 @@ describe('exporting', () => {
   let endpoint: Endpoint;
   let folder: vscode.Uri;
 
+  /** Otherwise each report would wait for the lookups, half a second apart. */
+  function denyTrail(): void {
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+  }
+
   before(async () => {
     await activateExtension();
     endpoint = await startEndpoint();
     endpoint.store.seed(logGroup, stream, storedEvents);
-    // Each report would wait for four lookups, half a second apart.
-    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents' });
+    denyTrail();
     await setSetting('cloudhsm.connections', [
       { name: connection, region: 'us-east-1', endpoint: endpoint.url },
     ]);
@@ -93,6 +99,17 @@ describe('exporting', () => {
     const html = await readFile(vscode.Uri.joinPath(manifest, '../report.html').fsPath, 'utf8');
     await vscode.workspace.fs.delete(vscode.Uri.joinPath(manifest, '..'), { recursive: true });
     return { ...read, html };
+  }
+
+  /** Writes a report on the whole log of the active tab, or of a node of the tree. */
+  async function writeReport(node?: object): Promise<string> {
+    const target = vscode.Uri.joinPath(folder, `${randomUUID()}.html`);
+    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
+    );
+    stubPrompt('showSaveDialog', () => target);
+    await vscode.commands.executeCommand('cloudhsm.writeAuditReport', node);
+    return readFile(target.fsPath, 'utf8');
   }
 
   it('marks a stream as whole in evidence only once all of it is loaded', async () => {
@@ -200,6 +217,82 @@ describe('exporting', () => {
     assert.deepEqual([sources[0]?.whole, sources[0]?.events, selection], [true, count, true]);
   });
 
+  it('has an event that arrived seconds after the last read in evidence, also in Live', async () => {
+    const group = await exploreCluster();
+    const late = { ...storedEvents.at(-1)!, timestamp: Date.now() };
+    endpoint.store.seed(group, stream, [late]);
+    assert.equal((await exportEvidence()).sources[0]?.events, count);
+    await vscode.commands.executeCommand('cloudhsm.resumeTail');
+    await exportEvidence();
+    const message = loginOf('carol', { sequence: count, usecs: someTimeUsecs + 900_000_000n });
+    endpoint.store.seed(group, stream, [{ timestamp: Date.now(), message }]);
+    assert.equal((await exportEvidence()).sources[0]?.events, count + 1);
+  });
+
+  it('fetches the newest events for the report of a decoded text', async () => {
+    const group = await exploreCluster(decodedUri);
+    endpoint.store.seed(group, stream, [{ ...storedEvents.at(-1)!, timestamp: Date.now() }]);
+    assert.match(await writeReport(), new RegExp(`<td>bob</td>.*"number">${count / 2}<`));
+  });
+
+  it('keeps CloudTrail’s incident in reports and evidence after the sign-in has expired', async () => {
+    const cluster = `cluster-kept${Date.now()}`;
+    const group = `/aws/cloudhsm/${cluster}`;
+    const events = [2, 1].map((hours, sequence) => {
+      const timestamp = Date.now() - hours * hourMs;
+      return { timestamp, message: loginOf('bob', { sequence, usecs: BigInt(timestamp) * 1000n }) };
+    });
+    endpoint.store.seed(group, stream, events);
+    const eventTime = new Date(Date.now() - 1.5 * hourMs).toISOString();
+    endpoint.surroundings.trail.push({
+      eventID: cluster,
+      eventTime,
+      eventSource: 'cloudhsm.amazonaws.com',
+      eventName: 'DeleteBackup',
+      userIdentity: { userName: 'mallory' },
+      requestParameters: { backupId: 'backup-kept' },
+      responseElements: { backup: { clusterId: cluster } },
+    });
+    endpoint.surroundings.clusters.push({
+      ClusterId: cluster,
+      State: 'ACTIVE',
+      HsmType: 'hsm1.medium',
+      CreateTimestamp: 0,
+      Hsms: [],
+    });
+    const errors: string[] = [];
+    stubPrompt('showErrorMessage', (text: string) => void errors.push(text));
+    const node = {
+      kind: 'cluster',
+      connection: { kind: 'connection', name: connection },
+      cluster: { logGroup: group, name: cluster },
+    };
+    const incident = /mallory deleted/;
+    endpoint.faults.clear();
+    try {
+      await vscode.commands.executeCommand('vscode.open', clusterUri(connection, group));
+      await until('it is exported', () => exportEvidence().then(Boolean, () => false));
+      assert.equal(warnings.join(), '');
+      const recover = endpoint.faults.add({ kind: 'expiredToken' });
+      assert.match((await exportEvidence()).html, incident);
+      assert.match(await writeReport(node), incident);
+      assert.equal(warnings.length, 2);
+      for (const text of warnings) assert.match(text, /CloudTrail could not be read.*expired/);
+
+      await closeEditors();
+      await until('the report is refused', async () => {
+        await writeReport(node).catch(() => undefined);
+        return /^Nothing was written\. .*expired/.test(errors.at(-1) ?? '');
+      });
+      recover();
+    } finally {
+      endpoint.faults.clear();
+      denyTrail();
+    }
+    assert.match(await writeReport(node), incident);
+    assert.match(warnings.at(-1)!, /^CloudTrail could not be read.*LookupEvents.*rules file/);
+  });
+
   it('does not call the rows of a paused Live whole', async () => {
     await exploreCluster();
     await vscode.commands.executeCommand('cloudhsm.resumeTail');
@@ -241,18 +334,11 @@ describe('exporting', () => {
   });
 
   it('writes the report of a cluster in the sidebar that is not open', async () => {
-    const target = vscode.Uri.joinPath(folder, 'cluster.html');
-    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
-      items.find(({ label }) => /^(?:The whole log|Do not verify)/.test(label)),
-    );
-    stubPrompt('showSaveDialog', () => target);
-    stubPrompt('showInformationMessage', () => undefined);
-    await vscode.commands.executeCommand('cloudhsm.writeAuditReport', {
+    const report = await writeReport({
       kind: 'cluster',
       connection: { kind: 'connection', name: connection },
       cluster: { logGroup, name: 'cluster-exported' },
     });
-    const report = await readFile(target.fsPath, 'utf8');
     assert.match(report, new RegExp(`<td>bob</td>.*Crypto user.*"number">${count / 2}<`));
   });
 

@@ -17,11 +17,13 @@ import type { LogStream, StoredEvent } from '../../../../src/sources/model/logGr
 import type { LogSource } from '../../../../src/sources/model/logSource';
 import { EndlessPagesError } from '../../../../src/sources/pageGuard';
 import { ClusterTab, numberedEvents } from '../../../fixtures/clusterTab';
+import { toSearch } from '../../../fixtures/filters';
 import { MemorySource } from '../../sources/fetch/memorySource';
 import { scratchCache, stream, type ScratchCache } from '../../sources/fetch/scratchCache';
 
 describe('a cluster’s tab whose fetch fails @slow', () => {
   const { cluster } = stream;
+  const groupArn = `arn:aws:logs:eu-west-1:111122223333:log-group:${cluster.logGroup}`;
   const sample = generateSampleStreams(1);
   const denied = 'hsm-c2pmvg5lsoa';
   const readAtMs = Math.max(...sample.map(({ events }) => events.at(-1)!.timestamp)) + minuteMs;
@@ -57,7 +59,7 @@ describe('a cluster’s tab whose fetch fails @slow', () => {
         cluster,
         name,
         kind: 'hsm',
-        arn: undefined,
+        arn: `${groupArn}:log-stream:${name}`,
         creationTime: readAtMs - 100 * dayMs,
         lastEventTime: undefined,
       }));
@@ -138,6 +140,35 @@ describe('a cluster’s tab whose fetch fails @slow', () => {
       assertCurrent();
     });
   }
+
+  function fetchNewest(): Promise<ClusterTab> {
+    tab.logs.request({ kind: 'fetchNewest' }, toSearch(''));
+    return tab.read();
+  }
+
+  it('fetches the newest events on request, seconds after a read, and is behind if that fails', async () => {
+    stored = [{ name: denied, events: numberedEvents(50, readAtMs + 1000, hourMs) }];
+    await tab.read();
+    nowMs += 2000;
+    assert.equal((await tab.read()).count(), 49);
+    refuse = () => expired;
+    await assert.rejects(fetchNewest(), expired);
+    assertBehind();
+    refuse = () => undefined;
+    assert.equal((await fetchNewest()).count(), 50);
+    assertCurrent();
+    assert.ok(!tab.logs.needsRead(toSearch('')));
+  });
+
+  it('knows the account of its cached events if it is opened during the failure', async () => {
+    stored = [{ name: denied, events: numberedEvents(50, readAtMs - minuteMs, hourMs) }];
+    await tab.read();
+    refuse = () => expired;
+    const memory = { streams: [denied] };
+    tab = new ClusterTab({ source, cluster, cache: scratch.cache, clock, memory });
+    await assert.rejects(tab.read(), expired);
+    assert.equal(tab.loaded.logs[0]?.arn, `${groupArn}:log-stream:${denied}`);
+  });
 
   it('keeps the incident of an HSM whose stream is empty', async () => {
     stored.push({ name: 'hsm-emptyaaaaaa', events: [] });
@@ -250,6 +281,15 @@ describe('a cluster’s tab whose fetch fails @slow', () => {
   describe('in Live', () => {
     const outage = new HumanError('Unreachable.', undefined, { nature: 'passing' });
     const isBehind = (): boolean => listMissing(tab.loaded.logs).length > 0;
+
+    it('fetches the newest events on request', async () => {
+      const { stop, ended } = follow();
+      await tab.read();
+      assert.ok(!tab.logs.needsRead(toSearch('')));
+      refuse = () => expired;
+      const failures = [fetchNewest(), ended].map((one) => assert.rejects(one, expired));
+      await Promise.all(failures).finally(() => stop.abort());
+    });
 
     it('is behind for as long as any stream fails, and no longer', async () => {
       await tab.read();

@@ -1,0 +1,175 @@
+import assert from 'node:assert/strict';
+import { listTrailWarnings } from '../../../../src/answers/questions/lookedUpCalls';
+import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
+import { hourMs } from '../../../../src/log/time/units';
+import {
+  type GroupSafety,
+  hasUnreadParts,
+  readGroupSafety,
+} from '../../../../src/sources/clusterHealth/groupSafety';
+import { KeptSafety } from '../../../../src/sources/clusterHealth/keptSafety';
+import { HumanError } from '../../../../src/sources/humanError';
+import type { TrailOptions } from '../../../../src/sources/model/healthSource';
+import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
+import type { LogSource } from '../../../../src/sources/model/logSource';
+
+const clusterName = 'cluster-abcdefghij2';
+const cluster = clusterFromLogGroup(`/aws/cloudhsm/${clusterName}`);
+const [own, other] = ['111122223333', '444455556666'];
+const arnIn = (account: string, region = 'eu-west-1', stream = 'hsm-a'): string =>
+  `arn:aws:logs:${region}:${account}:log-group:${cluster.logGroup}:log-stream:${stream}`;
+
+describe('what was read of a log group, when a later reading fails', () => {
+  let kept: KeptSafety;
+  let source: LogSource;
+  let nowMs: number;
+  let account: string;
+  let retentionDays: number | undefined;
+  let isClusterListed: boolean;
+  let records: { readonly eventName: string; readonly eventSource: string }[];
+  /** Matches `settings`, `streams`, `facts`, or `trail` and the name of the calls. */
+  let failing: RegExp | undefined;
+  let failure: HumanError;
+
+  function answer<Value>(request: string, value: Value): Promise<Value> {
+    return failing?.test(request) === true ? Promise.reject(failure) : Promise.resolve(value);
+  }
+
+  function createSource(): LogSource {
+    const health = {
+      nowMs: () => nowMs,
+      facts: () => answer('facts', isClusterListed ? { hsms: [] } : undefined),
+      async *trail({ name }: TrailOptions) {
+        const found = records.filter(({ eventName, eventSource }) =>
+          name === undefined ? eventSource.startsWith('cloudhsm') : eventName === name,
+        );
+        yield await answer(`trail ${name}`, { records: found.map((one) => JSON.stringify(one)) });
+      },
+    };
+    return {
+      health: () => Promise.resolve(health),
+      settings: () => answer('settings', { retentionDays }),
+      async *streams() {
+        yield await answer('streams', { items: [{ name: 'hsm-a', arn: arnIn(account) }] });
+      },
+    } as unknown as LogSource;
+  }
+
+  function addCall(userName: string, eventName: 'DeleteBackup' | 'DeleteLogStream'): void {
+    const isOnLog = eventName === 'DeleteLogStream';
+    const record = {
+      eventID: `${userName} ${eventName}`,
+      eventTime: new Date(nowMs).toISOString(),
+      eventSource: `${isOnLog ? 'logs' : 'cloudhsm'}.amazonaws.com`,
+      eventName,
+      userIdentity: { userName, accountId: account },
+      requestParameters: isOnLog
+        ? { logGroupName: cluster.logGroup, logStreamName: 'hsm-b' }
+        : { backupId: 'backup-a' },
+    };
+    records.push(record);
+  }
+
+  async function read(eventsArn = arnIn(own), hasKeyStore = false): Promise<GroupSafety> {
+    return kept.merge(source, (await readGroupSafety(source, cluster, hasKeyStore))!, eventsArn);
+  }
+
+  const callersOf = ({ deletions, clusterCalls }: GroupSafety) =>
+    [...deletions.value, ...clusterCalls.value].map(({ who }) => who).sort();
+  const warningOf = (safety: GroupSafety, { rules } = defaultRules) =>
+    listTrailWarnings(rules, safety).join(' ');
+
+  beforeEach(async () => {
+    kept = new KeptSafety();
+    source = createSource();
+    nowMs = Date.UTC(2026, 2, 2, 9, 30);
+    account = own;
+    retentionDays = 7;
+    isClusterListed = true;
+    records = [];
+    failing = undefined;
+    failure = new HumanError('Expired.', 'signIn', { nature: 'signIn' });
+    addCall('eve', 'DeleteLogStream');
+    addCall('mallory', 'DeleteBackup');
+    await read();
+  });
+
+  it('stays, and lacks the time since the last good reading until AWS answers again', async () => {
+    failing = /./;
+    for (let hour = 0; hour < 2; hour++) {
+      nowMs += hourMs;
+      const safety = await read(arnIn(own, 'eu-west-1', 'hsm-b'));
+      const { settings, streams, deletions, clusterCalls } = safety;
+      assert.deepEqual(callersOf(safety), ['eve', 'mallory']);
+      assert.deepEqual([settings.value?.retentionDays, streams.value.length], [7, 1]);
+      for (const { unread } of [settings, streams, deletions, clusterCalls])
+        assert.equal(unread, 'Expired. Changes after 2026-03-02 09:30 UTC may be missing.');
+    }
+    failing = retentionDays = undefined;
+    const recovered = await read();
+    assert.deepEqual(callersOf(recovered), ['eve', 'mallory']);
+    assert.deepEqual(recovered.settings, { value: { retentionDays: undefined } });
+    assert.deepEqual([hasUnreadParts(recovered), warningOf(recovered)], [false, '']);
+  });
+
+  it('gains the new call of a reading that fails halfway, and has each call once', async () => {
+    addCall('trudy', 'DeleteLogStream');
+    for (failing of [/DeleteLogGroup/, /./])
+      assert.deepEqual(callersOf(await read()), ['eve', 'mallory', 'trudy']);
+  });
+
+  it('keeps the calls of AWS KMS through a reading that does not ask for them', async () => {
+    await read(arnIn(own), true);
+    nowMs += hourMs;
+    assert.equal((await read()).keyStore, undefined);
+    failing = /./;
+    assert.match((await read(arnIn(own), true)).keyStore?.unread ?? '', /after 2026-03-02 09:30/);
+  });
+
+  it('keeps the doubt that the log group is a copy', async () => {
+    isClusterListed = false;
+    await read();
+    failing = /./;
+    assert.equal((await read()).clusterCalls.mayBeCopy, true);
+    [failing, isClusterListed] = [undefined, true];
+    assert.equal((await read()).clusterCalls.mayBeCopy, undefined);
+  });
+
+  it('is not given to the events of another account or region, or to an edited connection', async () => {
+    failing = /./;
+    for (const arn of [arnIn(other), arnIn(own, 'us-east-1')])
+      assert.deepEqual(callersOf(await read(arn)), []);
+    source = createSource();
+    assert.deepEqual(callersOf(await read()), []);
+  });
+
+  it('is not replaced by what credentials of another account read', async () => {
+    [account, retentionDays, records] = [other, 400, []];
+    addCall('stranger', 'DeleteBackup');
+    for (failing of [undefined, /streams/]) {
+      const safety = await read();
+      assert.deepEqual(callersOf(safety), ['eve', 'mallory']);
+      assert.equal(safety.settings.value?.retentionDays, 7);
+      assert.match(warningOf(safety), /another account or region/);
+    }
+    records = [];
+    assert.deepEqual(callersOf(await read()), ['eve', 'mallory']);
+  });
+
+  describe('the warning of a report', () => {
+    it('names the service that failed, the cause, and how to end it', async () => {
+      failing = /trail/;
+      assert.match(warningOf(await read()), /^CloudTrail could not.*Expired.*rules file\.$/);
+      failing = /facts/;
+      assert.match(warningOf(await read()), /^CloudHSM could not.*Expired.*rules file\.$/);
+    });
+
+    it('is left out if only CloudHSM refuses, or if no rule needs CloudTrail', async () => {
+      [failing, failure] = [/facts/, new HumanError('Denied.')];
+      assert.equal(warningOf(await read()), '');
+      failing = /trail/;
+      const rules = { ...defaultRules.rules, rules: [] };
+      assert.equal(warningOf(await read(), { ...defaultRules, rules }), '');
+    });
+  });
+});
