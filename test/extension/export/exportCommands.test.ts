@@ -257,7 +257,7 @@ describe('exporting', () => {
       ClusterId: cluster,
       State: 'ACTIVE',
       HsmType: 'hsm1.medium',
-      CreateTimestamp: 0,
+      CreateTimestamp: new Date(0),
       Hsms: [],
     });
     const errors: string[] = [];

@@ -137,7 +137,7 @@ describe('the fetched events of a text tab', () => {
     stubPrompt('showErrorMessage', (message: string) => void (refusal = message));
     stubPrompt('showWarningMessage', () => undefined);
     await run('cloudhsm.exportEvidence');
-    assert.match(refusal, /^Log group .* does not exist/);
+    assert.match(refusal, /^Nothing was written\. Log group .* does not exist/);
   });
 
   it('all stay when a decoded text is closed and opened again', async () => {

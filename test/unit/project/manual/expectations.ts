@@ -2,7 +2,10 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { PassThrough } from 'node:stream';
+import { listTrailWarnings } from '../../../../src/answers/questions/lookedUpCalls';
 import { cliCommands } from '../../../../src/cli/commands';
+import { readRules } from '../../../../src/cluster/findings/rules/readRules';
+import type { GroupSafety } from '../../../../src/sources/clusterHealth/groupSafety';
 import { until } from '../../../host/until';
 import { linesOf, readPage } from './examples';
 import { assertAllowsRequests } from './iamPolicy';
@@ -372,6 +375,11 @@ export const ofFiles: Readonly<Record<string, Expectation>> = {
     const line = 'cloudhsm-logs audit --sample --where key:262155 --fail-on high';
     await exits(1, theft)(line, reader);
     await prints(/^medium +00d8 /m)(`${line} --rules rules.json`, reader);
+  },
+  '"kms-material-left": "off"': (rules) => {
+    const denied = { clusterCalls: { hasTrailFailed: true } } as GroupSafety;
+    assert.notDeepEqual(listTrailWarnings(readRules('{}'), denied), []);
+    assert.deepEqual(listTrailWarnings(readRules(rules), denied), []);
   },
   '"any-deletion"': async (rules, reader) => {
     const deletions = await findingsWith(rules, 'any-deletion', reader);
