@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { callRules } from '../../../../src/cluster/findings/detect/calls/callRules';
 import type { Endpoint } from '../../../endpoint/server';
 import { alertFaults, type Sarif } from '../../../fixtures/sarif';
 import { useShortBackoff } from '../../../fixtures/shortBackoff';
@@ -100,6 +101,67 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
         assert.equal((await runAudit('--fail-on', 'informational')).code, 1);
         assert.equal((await runAudit()).code, 0);
       });
+  });
+
+  describe('on page 1 and standard error', () => {
+    useShortBackoff();
+    const deny = (after = 0) =>
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'LookupEvents', after });
+    async function writeReport(args: readonly string[] = [], levels = {}) {
+      const rules = JSON.stringify({ levels });
+      const outcome = await group.run(['audit', '--format', 'md', '--rules', 'rules', ...args], {
+        rules,
+      });
+      return { ...outcome, page: outcome.stdout.split('Reviewed by')[0] ?? '' };
+    }
+
+    it('are said to be unread without --fail-on, and there is no all-clear', async () => {
+      deny();
+      const { code, page, stderr } = await writeReport();
+      assert.equal(code, 0);
+      for (const text of [page, stderr])
+        assert.match(
+          text,
+          /CloudTrail could not be read.* backups, HSMs and changes to the log group .*may be missing/,
+        );
+      assert.doesNotMatch(page, /No incident needs attention:|No open incidents/);
+      const gated = await writeReport(['--fail-on', 'critical']);
+      assert.equal(
+        gated.stderr.match(/the rules that need CloudTrail were not tested/g)?.length,
+        1,
+      );
+    });
+
+    it('are named alone if CloudTrail had answered about the log group', async () => {
+      await writeReport();
+      deny(endpoint.requests.filter(({ operation }) => operation === 'LookupEvents').length - 1);
+      assert.match((await writeReport()).page, /the rules on backups and HSMs were not tested/);
+    });
+
+    it('are not named if their rules are turned off', async () => {
+      deny();
+      const { page } = await writeReport(
+        [],
+        Object.fromEntries(callRules.map((id) => [id, 'off'])),
+      );
+      assert.match(page, /the rules on changes to the log group were not tested/);
+    });
+
+    it('do not blame CloudTrail if CloudHSM has failed', async () => {
+      endpoint.faults.add({ kind: 'serviceUnavailable' }, { operation: 'DescribeClusters' });
+      const { page, stderr } = await writeReport();
+      for (const text of [page, stderr]) {
+        assert.match(text, /CloudHSM could not be asked whether CloudTrail covers this cluster/);
+        assert.doesNotMatch(text, /CloudTrail could not be read/);
+      }
+    });
+
+    it('get no warning beyond 90 days, or with --no-cloudtrail', async () => {
+      for (const args of [[], ['--no-cloudtrail']]) {
+        const { page, stderr } = await writeReport(args);
+        assert.doesNotMatch(page + stderr, /CloudTrail|may be missing/);
+      }
+    });
   });
 
   it('are not tested without the permission, and pass --fail-on with --no-cloudtrail', async () => {
