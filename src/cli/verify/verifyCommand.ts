@@ -85,12 +85,16 @@ export const verifyCommand: CliCommand = {
         problems.end(false);
       });
       const nowMs = io.nowMs?.() ?? Date.now();
-      const alarm = (line: string): string => styled(io, 'red', line);
+      const terminal = {
+        alarm: (line: string) => styled(io, 'red', line),
+        room: io.width,
+        formatSince: (date: string) => l10n.t('To compare the rest, add --since {0}.', date),
+      };
       await writeAll(
         io,
         stringValue(args, 'format') === 'json'
           ? formatVerificationJson(verification, name, [...ofCopy.all, ...problems.all])
-          : Array.from(formatVerificationText(verification, name, nowMs, alarm, io.width), (text) =>
+          : Array.from(formatVerificationText(verification, name, nowMs, terminal), (text) =>
               wrapEachLine(io, text, 2),
             ),
       );

@@ -170,6 +170,86 @@ describe('audit --evidence @slow', () => {
     });
   }
 
+  describe('and the retention', () => {
+    const exportGroup = (...args: readonly string[]) =>
+      runOnDisk(['audit', logGroup, ...args, '--no-cloudtrail', '--evidence', folder]);
+    const verifyGroup = () =>
+      runOnDisk(['verify', logGroup, '--against', group.pathOf('evidence', 'checkpoint.json')]);
+    const readRetention = () =>
+      (JSON.parse(read('checkpoint.json')) as { retention?: { days: number; before: string } })
+        .retention;
+
+    it('records it, so that a later raise is no change', async () => {
+      group.goTo(20.5);
+      await exportGroup();
+      assert.match(read('README.txt'), /retention at the time of the export: 10 days/);
+      assert.match(
+        read('README.txt'),
+        /CloudTrail’s events, the lists .* rules file are not copied/,
+      );
+      group.retentionDays = 365;
+      group.goTo(25, 13);
+      assert.equal((await verifyGroup()).code, 0);
+    });
+
+    it('records it, so that a later shortening is reported', async () => {
+      group.goTo(20.5);
+      await exportGroup();
+      group.retentionDays = 3;
+      group.goTo(21);
+      assert.match((await verifyGroup()).stdout, /shortened from 10 days to 3 days/);
+    });
+
+    it('does not take it from the audit’s checkpoint if AWS refuses to tell', async () => {
+      await group.writeCheckpoints(9);
+      group.endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'DescribeLogGroups' });
+      await group.audit('--evidence', folder);
+      assert.equal(readRetention(), undefined);
+      assert.match(read('README.txt'), /No retention period of a log group was read/);
+    });
+
+    it('knows from the audit’s checkpoint what had expired before a raise', async () => {
+      await group.writeCheckpoints(9, 18);
+      await group.fillCache([9, 18]);
+      group.retentionDays = 365;
+      group.goTo(19, 8);
+      await group.auditWithCache('--evidence', folder);
+      assert.equal(readRetention()?.days, 365);
+      assert.equal((await verifyGroup()).code, 0);
+    });
+
+    it('knows from the compared cache what had expired before the first checkpoint', async () => {
+      await group.fillCache([9, 18]);
+      group.retentionDays = 365;
+      group.goTo(18, 8);
+      writeFileSync(
+        group.pathOf('checkpoint.json'),
+        (await runOnDisk(['checkpoint', logGroup])).stdout,
+      );
+      group.goTo(19, 8);
+      await group.auditWithCache('--evidence', folder);
+      assert.match(read('checkpoint.json'), /2026-03-01/);
+      assert.equal((await verifyGroup()).code, 0);
+    });
+
+    it('does not expect of the log group what only the files beside it had', async () => {
+      group.retentionDays = 365;
+      group.goTo(19, 8);
+      await exportGroup(group.saveFiles(12));
+      assert.equal((await verifyGroup()).code, 0);
+    });
+
+    it('suggests an earlier retention if only a cache had the oldest events', async () => {
+      await group.fillCache([9, 18]);
+      group.retentionDays = 365;
+      group.goTo(19, 8);
+      await exportGroup('--cache', group.pathOf('cache'));
+      const { code, stdout } = await verifyGroup();
+      assert.equal(code, 1);
+      assert.match(stdout, /Only the oldest events are missing/);
+    });
+  });
+
   describe('for an auditor who has the checkpoint', () => {
     const verify = (...args: readonly string[]) =>
       runOnDisk(['verify', folder, '--against', group.pathOf('checkpoint.json'), ...args]);
