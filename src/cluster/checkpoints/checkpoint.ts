@@ -95,6 +95,11 @@ export function joinSequenceRuns(runs: readonly SequenceRun[]): readonly Sequenc
   return joined;
 }
 
+/** What a block covers: its sequence numbers, or else its times. */
+export function listKeyRuns({ runs, from, to }: DayExtent): readonly SequenceRun[] {
+  return runs.length > 0 ? runs : [[from, to]];
+}
+
 export function isInRuns(runs: readonly SequenceRun[], number: number): boolean {
   const run = runs[partitionPoint(runs.length, (at) => (runs[at]?.[1] ?? 0) < number)];
   return run !== undefined && run[0] <= number;
