@@ -1,7 +1,7 @@
 /** Looks through a file that gave no events for evidence that it holds some, or should. */
 import { awsCliError } from '../../log/containers/notes/pages';
 import type { Disk } from './disk';
-import { hasEventTrace } from './eventTraces';
+import { hasEventTrace } from '../../log/containers/notes/eventTraces';
 import type { EventlessContent } from './inputErrors';
 
 /** How gzip, zip, bzip2, xz, zstd, lz4, 7z and RAR begin. The zip of a document is left out. */

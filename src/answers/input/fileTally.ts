@@ -11,7 +11,7 @@ import { printable } from '../../log/text/printable';
 import { maskSecrets } from '../../log/text/secrets';
 import { hasClientText } from './eventlessFiles';
 import type { EventBatch } from './eventBatch';
-import { findStrayFaults } from './eventTraces';
+import { findStrayFaults } from './strayFaults';
 import { type SequenceSpan, findSequenceSpans } from './sequenceSpans';
 
 /** The start of a raw event, and of a JSON record that may hold one. */

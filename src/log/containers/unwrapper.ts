@@ -15,6 +15,8 @@ export type ContainerNote =
       readonly location: NoteLocation | undefined;
       readonly bytes: number;
       readonly text: string;
+      /** All of the text, if the reader has held it. */
+      readonly whole?: string | undefined;
       readonly stream?: string;
     }
   /** Total whitespace and brackets between events. */

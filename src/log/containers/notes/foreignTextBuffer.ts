@@ -60,7 +60,13 @@ export class ForeignTextBuffer {
     this.head = new Uint8Array(0);
     this.total = this.trimmedLength = 0;
     if (length === 0) return undefined;
-    const text = strayStart(new ByteText(head.subarray(0, length)).decode());
-    return { kind: 'foreign', location: location && { ...location, length }, bytes: length, text };
+    const start = new ByteText(head.subarray(0, length)).decode();
+    return {
+      kind: 'foreign',
+      location: location && { ...location, length },
+      bytes: length,
+      text: strayStart(start),
+      whole: length <= head.length ? start : undefined,
+    };
   }
 }

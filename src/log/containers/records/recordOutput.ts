@@ -99,6 +99,7 @@ export class RecordOutput {
       location,
       bytes: bytes ?? Math.min(utf8Length(text), most),
       text: strayStart(text),
+      whole: text,
       ...(stream !== undefined && { stream }),
     });
   }

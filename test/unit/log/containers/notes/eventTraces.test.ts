@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { mayHideEvents } from '../../../../src/answers/input/eventTraces';
+import { isHarmless, mayHideEvents } from '../../../../../src/log/containers/notes/eventTraces';
 
 const hashes = Array.from({ length: 64 }, (_, at) => createHash('sha256').update(`${at}`).digest());
 const noise = Buffer.concat(hashes);
@@ -35,6 +35,9 @@ describe('text without a readable event', () => {
 
   for (const [name, text] of Object.entries(suspect))
     it(`may hide events if it is ${name}`, () => assert.equal(mayHideEvents(text), true));
+
+  it('is never harmless if it may hide events', () =>
+    assert.deepEqual(Object.values(suspect).filter(isHarmless), []));
 
   for (const [name, text] of Object.entries(harmless))
     it(`hides no events if it is ${name}`, () => assert.equal(mayHideEvents(text), false));
