@@ -4,6 +4,9 @@ import type { Damage } from './notes/describeDamage';
 import type { RecordRun, EventRecord } from './records/recordRun';
 import type { NoteLocation } from './sourceLocation';
 
+/** The type of a skipped record that is from a log group of something other than CloudHSM. */
+export const otherGroup = 'another log group';
+
 /** Reports input that is not an event. Nothing is skipped silently. */
 export type ContainerNote =
   /**

@@ -13,7 +13,7 @@ import { findClusterId } from '../../syntax/streamNames';
 import { readFrameRows } from './dataFrame';
 import type { JsonValue } from './jsonValue';
 import { readNamedValues, flattenMembers } from './flattenMembers';
-import { otherGroup } from '../notes/readResult';
+import { otherGroup } from '../unwrapper';
 
 /** A JSON value that a form has picked from a record. */
 export type Payload = { readonly value: JsonValue; origin?: RecordOrigin } & (

@@ -2,7 +2,8 @@ import * as l10n from '@vscode/l10n';
 import { printable } from '../../text/printable';
 import { maskSecrets } from '../../text/secrets';
 import { describeDamage } from './describeDamage';
-import { type ReadResult, otherGroup } from './readResult';
+import type { ReadResult } from './readResult';
+import { otherGroup } from '../unwrapper';
 import type { NonEvents } from '../../table/logPart';
 
 /** The messages for records that were skipped, if there were any. */
