@@ -18,7 +18,7 @@ export type ContainerNote =
       readonly location: NoteLocation | undefined;
       readonly bytes: number;
       readonly text: string;
-      /** All of the text, if the reader has held it. */
+      /** All of the text, if it may be a script's labels: it is in no record, and the reader has held it. */
       readonly whole?: string | undefined;
       readonly stream?: string;
     }

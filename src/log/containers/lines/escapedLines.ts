@@ -92,7 +92,7 @@ class EscapedLines extends RecordReader {
   /** @returns `end` */
   private emit(start: number, end: number, origin: RecordOrigin = {}): number {
     if (end > start)
-      this.output.message(this.window.decode(start, end), this.locate(start, end), origin);
+      this.output.message(this.window.decode(start, end), this.locate(start, end), origin, true);
     return end;
   }
 }

@@ -37,8 +37,16 @@ export class RecordOutput {
     return this.last;
   }
 
-  /** Emits a log message, which is usually exactly one event. */
-  message(message: string, location: SourceLocation | undefined, origin: RecordOrigin): void {
+  /**
+   * Emits a log message, which is usually exactly one event.
+   * @param mayHaveLabels whether it is lines of the file, and not the value of a record
+   */
+  message(
+    message: string,
+    location: SourceLocation | undefined,
+    origin: RecordOrigin,
+    mayHaveLabels = false,
+  ): void {
     const lines = unescapeEvent(message);
     // Some collectors turn LF into CR. If both occur, CR is just text.
     const text = lines.includes('\n') ? lines : lines.replaceAll('\r', '\n');
@@ -52,7 +60,10 @@ export class RecordOutput {
         const own = mergeOrigins(origin, readPrefix(text, skipBlanks(text, start, end)));
         this.event(kind, text.slice(contentStart(text, start, end), end), location, own);
       } else if (/[^\s[\],-]/.test(text.slice(start, end))) {
-        this.foreign(text.slice(start, end).trim(), undefined, location, origin.stream);
+        this.foreign(text.slice(start, end).trim(), undefined, location, {
+          stream: origin.stream,
+          mayHaveLabels,
+        });
       }
     }
     if (text === '') this.foreign('', 0, location);
@@ -89,7 +100,7 @@ export class RecordOutput {
     text: string,
     bytes: number | undefined,
     location?: SourceLocation,
-    stream?: string,
+    { stream, mayHaveLabels }: { stream?: string | undefined; mayHaveLabels?: boolean } = {},
   ): void {
     this.markEmitted(location);
     // An invalid byte re-encodes as three, so cap the size.
@@ -99,7 +110,7 @@ export class RecordOutput {
       location,
       bytes: bytes ?? Math.min(utf8Length(text), most),
       text: strayStart(text),
-      whole: text,
+      ...(mayHaveLabels && { whole: text }),
       ...(stream !== undefined && { stream }),
     });
   }
@@ -156,7 +167,8 @@ export class RecordOutput {
         // Mark these bytes as reported, so the outer record does not count them as lost.
         if (note.kind === 'foreign' || (note.kind === 'damaged' && (note.lost ?? 0) > 0))
           this.markEmitted(noteLocation);
-        this.sink.note(note.kind === 'blank' ? note : { ...note, location: noteLocation });
+        const own = note.kind === 'foreign' ? { ...note, whole: undefined } : note;
+        this.sink.note(own.kind === 'blank' ? own : { ...own, location: noteLocation });
       },
     };
     const unwrapper = inside(sink, {

@@ -171,7 +171,9 @@ class CliTextRecords extends RecordReader {
     const end = from + other.trimEnd().length;
     const start = to - other.trimStart().length;
     if (end > start) {
-      this.output.foreign(this.window.decode(start, end), end - start, this.locate(start, end));
+      this.output.foreign(this.window.decode(start, end), end - start, this.locate(start, end), {
+        mayHaveLabels: true,
+      });
     }
   }
 }

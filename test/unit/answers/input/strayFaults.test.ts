@@ -65,6 +65,16 @@ describe('stray text in over 100 places @slow', () => {
     });
   }
 
+  it('is reported if it has replaced the messages of records that name no stream', async () => {
+    for (const message of ['removed', '[removed]']) {
+      const messages = events.map(({ text }, at) => ({
+        timestamp: 1772442000000 + at,
+        message: at < 9 ? text : message,
+      }));
+      assert.deepEqual(await findReports(JSON.stringify({ events: messages })), [true, true, true]);
+    }
+  });
+
   it('is reported if a late place is an entry of a log stream, whatever it says', async () => {
     for (const message of ['hello', '']) {
       const entry = JSON.stringify({ logStreamName: stream, timestamp: 1772442000000, message });
