@@ -6,7 +6,7 @@ import { beginsError, namesHsm } from '../client/lines/errorForms';
 import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { printable } from '../text/printable';
 import { maskSecrets } from '../text/secrets';
-import { clusterCallNames } from '../trail/clusterChange';
+import { callCell } from '../reference/trailEvents';
 import { type Listing, noListing } from './listing';
 import { mayBeTrail } from './trailListing';
 
@@ -23,8 +23,6 @@ const commands: readonly (readonly [string, RegExp])[] = [
 ];
 const successfulAnswer =
   /^\s*\{\s*"error_code":\s*0,\s*"data":(?![^]*"(?:error_code|inconsistent)")/;
-/** A call of CloudHSM in a cell: all that a query may leave of CloudTrail's records. */
-export const callCell = new RegExp(`[\\t",|] *(?:${clusterCallNames.join('|')}) *[\\t",|\\r\\n]`);
 /** A header with just one of the two titles. */
 const keyHeader =
   /^(?:[\w "-]{0,32}[,;\t]){0,9}"?(?:key[-_ ]?)?(?:handle|reference|label)"?(?:[,;\t]|\r?\n)/i;

@@ -171,3 +171,19 @@ export function trailEventByName(
 ): TrailEventFact | undefined {
   return isServiceEvent ? serviceEventsByName(name) : callsByName(name);
 }
+
+/** The calls that change a cluster's HSMs or backups. Source: the API model of AWS CloudHSM (2017-04-28). */
+export const clusterCallNames = [
+  'CopyBackupToRegion',
+  'PutResourcePolicy',
+  'DeleteBackup',
+  'ModifyBackupAttributes',
+  'CreateCluster',
+  'ModifyCluster',
+  'DeleteCluster',
+  'CreateHsm',
+  'DeleteHsm',
+] as const;
+
+/** A call of CloudHSM in a cell: all that a query may leave of CloudTrail's records. */
+export const callCell = new RegExp(`[\\t",|] *(?:${clusterCallNames.join('|')}) *[\\t",|\\r\\n]`);

@@ -4,20 +4,10 @@
  * are documented. That CloudTrail records them unchanged is inferred: no real share has been seen.
  */
 import { type JsonMembers, textsAt, valuesAt } from '../containers/json/parsedJson';
+import { clusterCallNames } from '../reference/trailEvents';
 
 export const shareEventSource = 'ram.amazonaws.com';
 export const shareCallNames = ['CreateResourceShare', 'AssociateResourceShare'] as const;
-export const clusterCallNames = [
-  'CopyBackupToRegion',
-  'PutResourcePolicy',
-  'DeleteBackup',
-  'ModifyBackupAttributes',
-  'CreateCluster',
-  'ModifyCluster',
-  'DeleteCluster',
-  'CreateHsm',
-  'DeleteHsm',
-] as const;
 
 /** What a call was about. A refused call may lack any of it. All text is untrusted. */
 export interface ClusterChange {
