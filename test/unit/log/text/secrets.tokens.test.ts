@@ -124,7 +124,11 @@ const causesAfterValues = [
   `«${jwt}».CKR_SIGNATURE_INVALID`,
   `aesKey=«${key}»:CKR_DEVICE_ERROR`,
   `Bearer «${key}»,rv=CKR_DEVICE_ERROR`,
+  `Bearer "«${key}»"`,
+  `Bearer «${key}»/CKR_DEVICE_ERROR`,
+  `redis://:«${token}»@cache,err=CKR_DEVICE_ERROR,owner=ops@example.com`,
   // A password may begin like a cause.
+  `bad password: «a.exceptions.b\\${token}»`,
   `Invalid PIN: «pkcs11.exceptions.Pin!${token}»`,
   `bad secret: «pkcs11.exceptions.PinLocked,${token}»`,
 ];
@@ -158,11 +162,15 @@ const unchanged = [
   ...['Invalid PIN: pkcs11.exceptions.PinLocked', 'PIN: pkcs11.exceptions.PinLocked'],
   '{"msg":"Failed to decrypt secret: pkcs11.exceptions.DeviceRemoved()","slot":1}',
   ...['Bearer token is missing', 'Bearer realm="signer"', 'Bearer OAuth2AuthenticationFilter'],
-  ...['Bearer token-is-not-valid-any-more', 'Bearer TOKEN_VALIDATION_HAS_FAILED'],
+  ...[
+    'Bearer token-is-not-valid-any-more',
+    'bearer payments-signing-key-2026-03-v2',
+    'Bearer TOKEN_VALIDATION_HAS_FAILED',
+  ],
   ...['tcp://:2223,owner=ops@example.com', 'http://:8080/users/ops@example.com'],
   ...['privateKey=RootCaEcP384SigningKey2026', 'privateKey=/Users/jo/MyCa/RootCaKey/current'],
   ...['aesKey=0x0000000000280dc8', 'accessKey=AKIAIOSFODNN7EXAMPLE', `privateKeyId=${key}`],
-  ...['clientToken=550e8400-e29b-41d4-a716-446655440000', 'aesKey: CKA_WRAP_WITH_TRUSTED=true'],
+  ...['clientToken=550e8400-e29b-41d4-a716-446655440000', 'aesKey: CKA_WRAP_WITH_TRUSTED="true"'],
 ];
 
 function assertMasks(marked: string): void {
