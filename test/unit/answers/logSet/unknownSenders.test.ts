@@ -37,6 +37,9 @@ describe('the note on unknown senders in several files', () => {
     ['deleted', 0],
     ['deleted -resize', 0],
     ['password -resize', 0],
+    ['refused -resize', 0],
+    ['deletes -resize', 0],
+    ['admin -resize', 6],
   ] as const) {
     it(`counts ${count} events for ${where}`, async () => {
       for (const command of ['decode', 'summary', 'audit'])
