@@ -55,14 +55,18 @@ describe('what was read of a log group, when a later reading fails', () => {
     } as unknown as LogSource;
   }
 
-  function addCall(userName: string, eventName: 'DeleteBackup' | 'DeleteLogStream'): void {
+  function addCall(
+    userName: string,
+    eventName: 'DeleteBackup' | 'DeleteLogStream',
+    caller = {},
+  ): void {
     const isOnLog = eventName === 'DeleteLogStream';
     const record = {
       eventID: `${userName} ${eventName}`,
       eventTime: new Date(nowMs).toISOString(),
       eventSource: `${isOnLog ? 'logs' : 'cloudhsm'}.amazonaws.com`,
       eventName,
-      userIdentity: { userName, accountId: account },
+      userIdentity: { userName, accountId: account, ...caller },
       requestParameters: isOnLog
         ? { logGroupName: cluster.logGroup, logStreamName: 'hsm-b' }
         : { backupId: 'backup-a' },
@@ -154,6 +158,14 @@ describe('what was read of a log group, when a later reading fails', () => {
     }
     records = [];
     assert.deepEqual(callersOf(await read()), ['eve', 'mallory']);
+  });
+
+  it('gains the call of another account’s caller while the streams cannot be listed', async () => {
+    records = [];
+    addCall('trudy', 'DeleteLogStream', { type: 'AWSAccount', accountId: other });
+    failing = /streams/;
+    const safety = await read();
+    assert.deepEqual([safety.deletions.value.length, warningOf(safety)], [2, '']);
   });
 
   describe('the warning of a report', () => {
