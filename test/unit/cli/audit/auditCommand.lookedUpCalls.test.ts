@@ -156,6 +156,13 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
       }
     });
 
+    it('get no warning for a period that CloudTrail’s history would not reach', async () => {
+      deny();
+      const { code, page, stderr } = await writeReport(['--until', '91d']);
+      assert.equal(code, 0);
+      assert.doesNotMatch(page + stderr, /CloudTrail|may be missing/);
+    });
+
     it('get no warning beyond 90 days, or with --no-cloudtrail', async () => {
       for (const args of [[], ['--no-cloudtrail']]) {
         const { page, stderr } = await writeReport(args);
