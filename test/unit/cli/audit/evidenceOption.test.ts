@@ -232,6 +232,26 @@ describe('audit --evidence @slow', () => {
       assert.equal((await verifyGroup()).code, 0);
     });
 
+    it('excuses no day that the log group still had after a raise', async () => {
+      await group.writeCheckpoints(5);
+      group.retentionDays = 365;
+      group.goTo(30);
+      await group.auditWithCache('--evidence', folder);
+      group.remove(first, 0, 1);
+      group.goTo(31);
+      assert.equal((await verifyGroup()).code, 1);
+    });
+
+    it('suggests no earlier retention for a first checkpoint that the log group alone gave', async () => {
+      group.retentionDays = 365;
+      await group.writeCheckpoints(20);
+      group.goTo(21, 10);
+      const against = ['--against', group.pathOf('checkpoint.json')];
+      const { code, stdout } = await runOnDisk(['verify', logGroup, ...against]);
+      assert.equal(code, 1);
+      assert.doesNotMatch(stdout, /Only the oldest events are missing/);
+    });
+
     it('does not expect of the log group what only the files beside it had', async () => {
       group.retentionDays = 365;
       group.goTo(19, 8);
