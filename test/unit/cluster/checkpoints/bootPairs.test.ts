@@ -82,4 +82,17 @@ describe('a checkpoint with an unnamed boot beside a named one @slow', () => {
     });
     assert.equal(code, 1);
   });
+
+  it('does not let an unnamed file of later events make up for one either', async () => {
+    const texts = quietEvents(8).map(({ text }) => `${text}\n\n`);
+    const [named, later] = ['logs/hsm-hcb2bzwbil3.log', 'logs/later.txt'];
+    const files = { [named]: texts.slice(0, 4).join(''), [later]: texts.slice(4).join('') };
+    const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], files);
+    const { code } = await runCommand(['verify', 'logs', '--against', 'checkpoint'], {
+      [named]: texts.slice(0, 4).toSpliced(2, 1).join(''),
+      [later]: [texts[0], texts[2], ...texts.slice(4)].join(''),
+      checkpoint,
+    });
+    assert.equal(code, 1);
+  });
 });
