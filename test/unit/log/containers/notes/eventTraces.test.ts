@@ -39,6 +39,16 @@ describe('text without a readable event', () => {
   it('is never harmless if it may hide events', () =>
     assert.deepEqual(Object.values(suspect).filter(isHarmless), []));
 
+  it('is never harmless with an opcode in any spelling, or with bytes in Base64 for URLs', () => {
+    const texts = ['4711,LOGIN,SUCCESS', 'Wrap Key 7', 'wrap-key', 'Ab3w-Tp_Lw9R'.repeat(12)];
+    assert.deepEqual(texts.filter(isHarmless), []);
+  });
+
+  it('is harmless if it is a label with a date or a rule', () => {
+    for (const label of ['Event time: 03/02/2026 09:00:00', `Found\n${'-'.repeat(200)}`])
+      assert.equal(isHarmless(label), true, label);
+  });
+
   for (const [name, text] of Object.entries(harmless))
     it(`hides no events if it is ${name}`, () => assert.equal(mayHideEvents(text), false));
 
