@@ -368,6 +368,11 @@ export const ofFiles: Readonly<Record<string, Expectation>> = {
     await exits(1, deletion)(line, reader);
     await prints(/known exceptions: 1/)(`${line} --rules rules.json`, reader);
   },
+  '"key_issuer"': async (rules, reader) => {
+    reader.save('rules.json', rules.replace('key_issuer', 'signing_app'));
+    const line = 'cloudhsm-logs audit --sample --where key:262155 --fail-on high';
+    await exits(1, theft)(`${line} --rules rules.json`, reader);
+  },
   '"dormant-user": "off"': async (rules, reader) => {
     const exported = await findingsWith(rules, 'key-exported', reader);
     assert.match(exported.join('\n'), /^medium: signing_app exported key release-signing/m);
