@@ -70,6 +70,27 @@ describe('a checkpoint with an unnamed boot beside a named one @slow', () => {
     assert.equal((await verify(checkpoint, altered)).code, 1);
   });
 
+  it('verifies events of two HSMs with one reboot counter that have since been named', async () => {
+    const hsms = ['hsm-hcb2bzwbil3', 'hsm-64mc6ozue67'];
+    const events = quietEvents(16, hsms);
+    const join = (some: readonly SavedEvent[]) => some.map(({ text }) => `${text}\n\n`).join('');
+    const byHsm = (some: readonly SavedEvent[]) =>
+      Object.fromEntries(
+        hsms.map((hsm) => [`logs/${hsm}.log`, join(some.filter((one) => one.hsm === hsm))]),
+      );
+    const lost = events.filter((_, at) => at === 2 || at === 7);
+    const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], {
+      ...byHsm(events.filter((one) => !lost.includes(one))),
+      'logs/lost.txt': join(lost),
+    });
+    const verifyNamed = (some: readonly SavedEvent[]) =>
+      runCommand(['verify', 'logs', '--against', 'checkpoint'], { ...byHsm(some), checkpoint });
+    const { code, stdout } = await verifyNamed(events);
+    assert.deepEqual([code, /^Events: 16 same\.$/m.test(stdout)], [0, true]);
+    for (const some of [alter(events, 2), events.toSpliced(7, 1)])
+      assert.equal((await verifyNamed(some)).code, 1);
+  });
+
   it('does not let an unnamed copy make up for an event that the named file has lost', async () => {
     const texts = quietEvents(8).map(({ text }) => `${text}\n\n`);
     const named = 'logs/hsm-hcb2bzwbil3.log';
