@@ -126,6 +126,7 @@ const causesAfterValues = [
   `Bearer «${key}»,rv=CKR_DEVICE_ERROR`,
   `Bearer "«${key}»"`,
   `Bearer «${key}»/CKR_DEVICE_ERROR`,
+  `Bearer «${key}»=CKR_DEVICE_ERROR`,
   `redis://:«${token}»@cache,err=CKR_DEVICE_ERROR,owner=ops@example.com`,
   // A password may begin like a cause.
   `bad password: «a.exceptions.b\\${token}»`,
@@ -167,10 +168,14 @@ const unchanged = [
     'bearer payments-signing-key-2026-03-v2',
     'Bearer TOKEN_VALIDATION_HAS_FAILED',
   ],
-  ...['tcp://:2223,owner=ops@example.com', 'http://:8080/users/ops@example.com'],
+  ...[
+    'tcp://:2223,owner=ops@example.com',
+    'tcp://:2223&user=ops@example.com',
+    'http://:8080/users/ops@example.com',
+  ],
   ...['privateKey=RootCaEcP384SigningKey2026', 'privateKey=/Users/jo/MyCa/RootCaKey/current'],
   ...['aesKey=0x0000000000280dc8', 'accessKey=AKIAIOSFODNN7EXAMPLE', `privateKeyId=${key}`],
-  ...['clientToken=550e8400-e29b-41d4-a716-446655440000', 'aesKey: CKA_WRAP_WITH_TRUSTED="true"'],
+  ...['clientToken=550e8400-e29b-41d4-a716-446655440000', 'aesKey: unwrap_template_label="x"'],
 ];
 
 function assertMasks(marked: string): void {
