@@ -3,28 +3,35 @@
  * name it, it is still compared there. Version 0.16.1 lost the name of one event in each long export.
  */
 import { type HashedBlock, isInRuns } from './checkpoint';
+import { DayEvents } from './dayEvents';
 import type { BootDays, DayChunk } from './eventsByBoot';
 
 /**
- * Splits off the events of a named boot that only the checkpoint's unnamed boot has, without their neighbours. A longer run
- * there is from a log without names, which may be another HSM's.
+ * Splits off the events of a named boot that only the checkpoint's unnamed boot has, unless a log without names still has them.
  * @param unnamed the blocks of the unnamed boot with the same reboot counter
  * @param own the blocks of the boot itself
+ * @param peers all boots of the logs with that counter
  */
 export function splitOffUnnamed(
   boot: BootDays,
   unnamed: readonly HashedBlock[],
   own: readonly HashedBlock[],
+  peers: readonly BootDays[],
 ): readonly BootDays[] {
-  const singles = unnamed.map((block) => ({
+  // Each HSM lost single events. A longer run is from a log without names.
+  const lost = unnamed.map((block) => ({
     ...block,
-    runs: block.runs.filter(([first, last]) => first === last),
+    runs: block.runs.filter(([first, last]) => last - first < peers.length),
   }));
+  const nameless = peers.filter(({ hsm }) => hsm === undefined);
   const kept: BootDays = { ...boot, days: new Map(boot.days) };
   const moved: BootDays = { ...boot, hsm: undefined, days: new Map() };
-  for (const [day, chunks] of boot.days) {
-    const [isInUnnamed, isInOwn] = [createCoverTest(singles, day), createCoverTest(own, day)];
-    const isMoved: EventTest = (key, usecs) => isInUnnamed(key, usecs) && !isInOwn(key, usecs);
+  for (const day of new Set(unnamed.map((block) => block.day))) {
+    const chunks = boot.days.get(day) ?? [];
+    const [isLost, isOwn] = [createCoverTest(lost, day), createCoverTest(own, day)];
+    const stillUnnamed = new DayEvents(boot.kind, day, nameless);
+    const isMoved: EventTest = (key, usecs) =>
+      isLost(key, usecs) && !isOwn(key, usecs) && stillUnnamed.between(key, key).length === 0;
     const split = selectEvents(chunks, isMoved);
     if (split.length === 0) continue;
     moved.days.set(day, split);

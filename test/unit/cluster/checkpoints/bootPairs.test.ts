@@ -78,7 +78,7 @@ describe('a checkpoint with an unnamed boot beside a named one @slow', () => {
       Object.fromEntries(
         hsms.map((hsm) => [`logs/${hsm}.log`, join(some.filter((one) => one.hsm === hsm))]),
       );
-    const lost = events.filter((_, at) => at === 2 || at === 7);
+    const lost = events.filter((_, at) => at === 2 || at === 5);
     const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], {
       ...byHsm(events.filter((one) => !lost.includes(one))),
       'logs/lost.txt': join(lost),
@@ -87,8 +87,23 @@ describe('a checkpoint with an unnamed boot beside a named one @slow', () => {
       runCommand(['verify', 'logs', '--against', 'checkpoint'], { ...byHsm(some), checkpoint });
     const { code, stdout } = await verifyNamed(events);
     assert.deepEqual([code, /^Events: 16 same\.$/m.test(stdout)], [0, true]);
-    for (const some of [alter(events, 2), events.toSpliced(7, 1)])
+    for (const some of [alter(events, 2), events.toSpliced(5, 1)])
       assert.equal((await verifyNamed(some)).code, 1);
+  });
+
+  it('verifies a named log that has grown through the numbers of an unnamed excerpt', async () => {
+    const texts = quietEvents(16, ['hsm-hcb2bzwbil3', 'hsm-64mc6ozue67']).map(
+      ({ text }) => `${text}\n\n`,
+    );
+    const named = (count: number) => texts.filter((_, at) => at % 2 === 0 && at < count).join('');
+    const logsWith = (count: number) => ({
+      'logs/hsm-hcb2bzwbil3.log': named(count),
+      'logs/excerpt.txt': [texts[7], texts[11], texts[15]].join(''),
+    });
+    const { stdout: checkpoint } = await runCommand(['checkpoint', 'logs'], logsWith(4));
+    const line = ['verify', 'logs', '--against', 'checkpoint'];
+    const { stdout } = await runCommand(line, { ...logsWith(16), checkpoint });
+    assert.match(stdout, /^Events: 5 same, 6 added\.$/m);
   });
 
   it('does not let an unnamed copy make up for an event that the named file has lost', async () => {
