@@ -242,6 +242,17 @@ describe('audit --evidence @slow', () => {
       assert.equal((await verifyGroup()).code, 1);
     });
 
+    it('goes by CloudWatch’s times, although an expired event is dated ahead', async () => {
+      const events = group.streams.get(first)!;
+      const { timestamp, message } = events[2]!;
+      const later = events[70]!.message.split('\n')[0]!;
+      events[2] = { timestamp, message: message.replace(/.*/, later) };
+      await group.writeCheckpoints(9, 18);
+      await group.fillCache([9, 18]);
+      await group.auditWithCache('--evidence', folder);
+      assert.match(readRetention()?.before ?? '', /^2026-03-09T00:00/);
+    });
+
     it('suggests no earlier retention for a first checkpoint that the log group alone gave', async () => {
       group.retentionDays = 365;
       await group.writeCheckpoints(20);
