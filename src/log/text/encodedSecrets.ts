@@ -10,7 +10,7 @@ const padding = String.raw`(?:=|%3[Dd]|\\{1,8}u003[Dd])`;
  * Source of the label's 127 characters: CloudHSM User Guide, key generate-symmetric aes.
  */
 export const encodedBytes = [
-  String.raw`(?:(?!${padding})${base64}|[_-]){20,}${padding}{1,2}(?![\w=]|\\{0,3}["']\w)`,
+  String.raw`(?:(?!${padding})${base64}|[_-]){20,}${padding}{1,2}(?![\w=]|(?<!==)\\{0,3}["']\w)`,
   `${base64}{128,}`,
   String.raw`(?:0x)?[\dA-Fa-f]{32,}(?![A-Za-z\d])`,
 ].join('|');

@@ -125,6 +125,7 @@ const causesAfterValues = [
   `aesKey=«${key}»:CKR_DEVICE_ERROR`,
   `Bearer «${key}»,rv=CKR_DEVICE_ERROR`,
   `Bearer "«${key}»"`,
+  `aesKey="«${token}Ab3wAw==»"iv="x"`,
   `Bearer «${key}»/CKR_DEVICE_ERROR`,
   `Bearer «${key}»=CKR_DEVICE_ERROR`,
   `redis://:«${token}»@cache,err=CKR_DEVICE_ERROR,owner=ops@example.com`,
@@ -164,6 +165,7 @@ const unchanged = [
   '{"msg":"Failed to decrypt secret: pkcs11.exceptions.DeviceRemoved()","slot":1}',
   ...['Bearer token is missing', 'Bearer realm="signer"', 'Bearer OAuth2AuthenticationFilter'],
   ...[
+    'aesKey: CKA_ALLOWED_MECHANISMS=[1]',
     'Bearer token-is-not-valid-any-more',
     'bearer payments-signing-key-2026-03-v2',
     'Bearer TOKEN_VALIDATION_HAS_FAILED',
