@@ -7,29 +7,28 @@ import { DayEvents } from './dayEvents';
 import type { BootDays, DayChunk } from './eventsByBoot';
 
 /**
- * Splits off the events of a named boot that only the checkpoint's unnamed boot has, unless a log without names still has them.
+ * Splits off the events of a named boot that only the checkpoint's unnamed boot has, unless another log may hold them.
  * @param unnamed the blocks of the unnamed boot with the same reboot counter
  * @param own the blocks of the boot itself
- * @param peers all boots of the logs with that counter
+ * @param peers the boots of the logs with that counter: how many there are, and those that the checkpoint does not name
  */
 export function splitOffUnnamed(
   boot: BootDays,
   unnamed: readonly HashedBlock[],
   own: readonly HashedBlock[],
-  peers: readonly BootDays[],
+  peers: { readonly count: number; readonly unnamed: readonly BootDays[] },
 ): readonly BootDays[] {
-  // Each HSM lost single events. A longer run is from a log without names.
+  // Each HSM lost single events, so a run has at most one for each. A longer one is from a log without names.
   const lost = unnamed.map((block) => ({
     ...block,
-    runs: block.runs.filter(([first, last]) => last - first < peers.length),
+    runs: block.runs.filter(([first, last]) => last - first < peers.count),
   }));
-  const nameless = peers.filter(({ hsm }) => hsm === undefined);
   const kept: BootDays = { ...boot, days: new Map(boot.days) };
   const moved: BootDays = { ...boot, hsm: undefined, days: new Map() };
   for (const day of new Set(unnamed.map((block) => block.day))) {
     const chunks = boot.days.get(day) ?? [];
     const [isLost, isOwn] = [createCoverTest(lost, day), createCoverTest(own, day)];
-    const stillUnnamed = new DayEvents(boot.kind, day, nameless);
+    const stillUnnamed = new DayEvents(boot.kind, day, peers.unnamed);
     const isMoved: EventTest = (key, usecs) =>
       isLost(key, usecs) && !isOwn(key, usecs) && stillUnnamed.between(key, key).length === 0;
     const split = selectEvents(chunks, isMoved);

@@ -104,6 +104,12 @@ describe('a checkpoint with an unnamed boot beside a named one @slow', () => {
     const line = ['verify', 'logs', '--against', 'checkpoint'];
     const { stdout } = await runCommand(line, { ...logsWith(16), checkpoint });
     assert.match(stdout, /^Events: 5 same, 6 added\.$/m);
+    const whole = await runCommand(line, {
+      'logs/hsm-hcb2bzwbil3.log': named(16),
+      'logs/hsm-64mc6ozue67.log': texts.filter((_, at) => at % 2 === 1).join(''),
+      checkpoint,
+    });
+    assert.equal(whole.code, 0, whole.stdout);
   });
 
   it('does not let an unnamed copy make up for an event that the named file has lost', async () => {
