@@ -22,8 +22,8 @@ export class ScrollBar {
   paint(): void {
     const { track, trackOffset } = this.scroller;
     this.track.style.height = `${track}px`;
-    if (Math.abs(this.root.scrollTop - trackOffset) < 1) return;
-    this.root.scrollTop = trackOffset;
+    if (Math.abs(this.root.scrollTop - trackOffset) >= 1) this.root.scrollTop = trackOffset;
+    // A track that has become shorter moves the bar by itself, which is not the user's scrolling either.
     this.scrollTop = this.root.scrollTop;
   }
 
