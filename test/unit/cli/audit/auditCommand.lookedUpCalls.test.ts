@@ -97,7 +97,7 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
         endpoint.faults.add({ kind }, scope);
         const { code, stderr } = await runAudit('--fail-on', 'critical');
         assert.equal(code, 2);
-        assert.match(stderr, /the rules that need CloudTrail were not tested/);
+        assert.match(stderr, /CloudTrail could not be read: the rules on .* were not tested/);
         assert.equal((await runAudit('--fail-on', 'informational')).code, 1);
         assert.equal((await runAudit()).code, 0);
       });
@@ -126,10 +126,7 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
         );
       assert.doesNotMatch(page, /No incident needs attention:|No open incidents/);
       const gated = await writeReport(['--fail-on', 'critical']);
-      assert.equal(
-        gated.stderr.match(/the rules that need CloudTrail were not tested/g)?.length,
-        1,
-      );
+      assert.equal(gated.stderr.match(/CloudTrail could not be read/g)?.length, 1);
     });
 
     it('are named alone if CloudTrail had answered about the log group', async () => {
@@ -156,11 +153,12 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
       }
     });
 
-    it('get no warning for a period that CloudTrail’s history would not reach', async () => {
+    it('are said to be unread for an old period too, whose events a later call can remove', async () => {
       deny();
       const { code, page, stderr } = await writeReport(['--until', '91d']);
       assert.equal(code, 0);
-      assert.doesNotMatch(page + stderr, /CloudTrail|may be missing/);
+      for (const text of [page, stderr])
+        assert.match(text, /CloudTrail could not be read.* changes to the log group/);
     });
 
     it('get no warning beyond 90 days, or with --no-cloudtrail', async () => {

@@ -93,7 +93,7 @@ describe('the nightly job @slow', () => {
     job.endpoint().faults.clear();
     assert.deepEqual([quiet.code, eventful.code], [2, 1]);
     for (const { stderr } of [quiet, eventful])
-      assert.match(stderr, /the rules that need CloudTrail were not tested/);
+      assert.match(stderr, /CloudTrail could not be read: the rules on .* were not tested/);
     assert.match(eventful.stderr, /New since the baseline.* key 5[^]*\[key-exported\]/);
   });
 

@@ -2,10 +2,9 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { PassThrough } from 'node:stream';
-import { listTrailWarnings } from '../../../../src/answers/questions/lookedUpCalls';
 import { cliCommands } from '../../../../src/cli/commands';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
-import type { GroupSafety } from '../../../../src/sources/clusterHealth/groupSafety';
+import { formatTrailWarning } from '../../../fixtures/cluster/trailWarnings';
 import { until } from '../../../host/until';
 import { linesOf, readPage } from './examples';
 import { assertAllowsRequests } from './iamPolicy';
@@ -382,9 +381,8 @@ export const ofFiles: Readonly<Record<string, Expectation>> = {
     await prints(/^medium +00d8 /m)(`${line} --rules rules.json`, reader);
   },
   '"kms-material-left": "off"': (rules) => {
-    const denied = { clusterCalls: { hasTrailFailed: true } } as GroupSafety;
-    assert.notDeepEqual(listTrailWarnings(readRules('{}'), denied), []);
-    assert.deepEqual(listTrailWarnings(readRules(rules), denied), []);
+    assert.match(formatTrailWarning(readRules('{}'), { absentSafety: 'failed' }), /CloudTrail/);
+    assert.equal(formatTrailWarning(readRules(rules), { absentSafety: 'failed' }), '');
   },
   '"any-deletion"': async (rules, reader) => {
     const deletions = await findingsWith(rules, 'any-deletion', reader);

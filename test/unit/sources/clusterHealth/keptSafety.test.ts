@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { listTrailWarnings } from '../../../../src/answers/questions/lookedUpCalls';
 import { defaultRules } from '../../../../src/cluster/findings/rules/rule';
 import { hourMs } from '../../../../src/log/time/units';
 import {
@@ -12,6 +11,7 @@ import { HumanError } from '../../../../src/sources/humanError';
 import type { TrailOptions } from '../../../../src/sources/model/healthSource';
 import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
 import type { LogSource } from '../../../../src/sources/model/logSource';
+import { formatTrailWarning } from '../../../fixtures/cluster/trailWarnings';
 
 const clusterName = 'cluster-abcdefghij2';
 const cluster = clusterFromLogGroup(`/aws/cloudhsm/${clusterName}`);
@@ -81,7 +81,7 @@ describe('what was read of a log group, when a later reading fails', () => {
   const callersOf = ({ deletions, clusterCalls }: GroupSafety) =>
     [...deletions.value, ...clusterCalls.value].map(({ who }) => who).sort();
   const warningOf = (safety: GroupSafety, { rules } = defaultRules) =>
-    listTrailWarnings(rules, safety).join(' ');
+    formatTrailWarning(rules, { safety });
 
   beforeEach(async () => {
     kept = new KeptSafety();
@@ -169,11 +169,16 @@ describe('what was read of a log group, when a later reading fails', () => {
   });
 
   describe('the warning of a report', () => {
-    it('names the service that failed, the cause, and how to end it', async () => {
+    it('names the service that failed and the cause, without advice on the rules', async () => {
       failing = /trail/;
-      assert.match(warningOf(await read()), /^CloudTrail could not.*Expired.*rules file\.$/);
+      assert.match(warningOf(await read()), /^CloudTrail could not.*missing\. Expired\.$/);
       failing = /facts/;
-      assert.match(warningOf(await read()), /^CloudHSM could not.*Expired.*rules file\.$/);
+      assert.match(warningOf(await read()), /^CloudHSM could not.*missing\. Expired\.$/);
+    });
+
+    it('says how to end it after a denial', async () => {
+      [failing, failure] = [/trail/, new HumanError('Denied.')];
+      assert.match(warningOf(await read()), /^CloudTrail could not.*Denied.*rules file\.$/);
     });
 
     it('is left out if only CloudHSM refuses, or if no rule needs CloudTrail', async () => {
