@@ -41,6 +41,7 @@ describe('a cache as an input', () => {
     ['cache-0.7.0', 11],
     ['cache-0.9.0', 10],
     ['cache-0.15.2', 10],
+    ['cache-0.17.0', 24],
   ] as const) {
     it(`reads the released ${fixture}, says when it was filled, and changes nothing`, async () => {
       addFixture(fixture);
