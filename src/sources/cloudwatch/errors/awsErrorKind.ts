@@ -244,6 +244,17 @@ export function isThrottling({ name, status }: AwsError): boolean {
   return kindByName.get(name) === 'throttled' || status === 429;
 }
 
+/** Whether the service itself sent the error, and not the network or a gateway in between. */
+export function isAnswerOfAws(error: AwsError): boolean {
+  return isThrottling(error) || (error.status !== undefined && kindByName.has(error.name));
+}
+
+/** Whether a `HumanError` says that a server or a proxy did not accept the connection. */
+export function isRefusedConnection(error: HumanError): boolean {
+  const { name, code } = awsCauseOf(error);
+  return code === 'ECONNREFUSED' || name === proxyErrorNames.unreachable;
+}
+
 /** Error names of the sign-in services. */
 const kindBySignInError: ReadonlyMap<string, AwsErrorKind> = new Map<string, AwsErrorKind>([
   ['UnauthorizedException', 'signedOut'],
