@@ -45,6 +45,7 @@ export async function followCluster(
     cluster,
     sinceMs: (now) => (readAtMs ?? now) - settleMs,
     interval: () => (viewer.isVisible() ? 0 : hiddenPollMs),
+    waitsForServer: true,
     whyNotLive: () => {
       if (viewer.isPaused?.() === true) return l10n.t('Live was paused.');
       policy.isAsked = viewer.wantsLive();

@@ -19,7 +19,9 @@ describe('a live tail', () => {
   const states: TailState[] = [];
   let whyNotLive: () => string | undefined;
   let hasEndedItself: boolean;
+  let waitsForServer: boolean;
   beforeEach(() => {
+    waitsForServer = false;
     whyNotLive = () => undefined;
     clock = new VirtualClock(nowMs);
     source = new LiveSource(clock);
@@ -45,6 +47,7 @@ describe('a live tail', () => {
       clock,
       signal,
       onState,
+      waitsForServer,
       whyNotLive: () => whyNotLive(),
     })) {
       texts.push(...events.map(({ event: { message } }) => message));
@@ -364,6 +367,41 @@ describe('a live tail', () => {
 
     await runTail(600_000);
     assert.deepEqual([states.at(-1)?.way, states.at(-1)?.trouble], ['live', undefined]);
+  });
+
+  describe('whose connections are refused for a minute', () => {
+    const cause = Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' });
+    const refusal = new HumanError('Nothing answers.', 'editConnection', { cause });
+
+    /** @param fromMs how long after the start the server stops */
+    async function assertRecovers(fromMs: number): Promise<void> {
+      source.add('hsm-a');
+      source.beforePage = () => {
+        const elapsedMs = clock.nowMs() - nowMs;
+        if (elapsedMs >= fromMs && elapsedMs < fromMs + 60_000) throw refusal;
+      };
+      void clock.sleep(20_000).then(() => source.add('hsm-a', event(clock.nowMs(), 'meanwhile')));
+      assert.deepEqual(await runTail(300_000), ['meanwhile']);
+      assert.ok(states.some(({ trouble }) => trouble === refusal));
+      assert.deepEqual([states.at(-1)?.way, states.at(-1)?.trouble], ['live', undefined]);
+    }
+
+    it('says so, and then is live again and fills the gap', async () => {
+      source.sessions = [(second) => (second < 4 ? { sent: [] } : refusal)];
+      source.sessionErrors = [undefined, refusal, refusal, refusal];
+      await assertRecovers(3000);
+    });
+
+    it('ends at once if the server has never answered', async () => {
+      source.sessionErrors = [refusal];
+      await assert.rejects(assertRecovers(0), refusal);
+    });
+
+    it('waits for a server that has never answered, if it is told to', async () => {
+      waitsForServer = true;
+      source.sessionErrors = [refusal, refusal, refusal];
+      await assertRecovers(0);
+    });
   });
 
   it('waits for new credentials when they expire, and continues', async () => {
