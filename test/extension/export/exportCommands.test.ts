@@ -386,7 +386,7 @@ describe('exporting', () => {
     assert.match(await readFile(`${stem}-report-3.html`, 'utf8'), /unchanged since the checkpoint/);
   });
 
-  it('asks again after a cancelled or unusable reference, and skips verification on Escape', async () => {
+  it('asks again after a cancelled or unusable reference, and writes no report after Escape', async () => {
     const logs = await openTwoDays('escape');
     const labels = ['The whole log', 'A checkpoint…', 'An evidence folder…'];
     let hint: string | undefined;
@@ -402,7 +402,7 @@ describe('exporting', () => {
     stubPrompt('showOpenDialog', () => references.shift());
     await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
     assert.equal(hint, 'escape has no checkpoint.json. Choose again.');
-    assert.ok((await readdir(logs)).some((name) => name.endsWith('-report.html')));
+    assert.deepEqual(await readdir(logs), ['a.hsmaudit']);
   });
 
   it('exports evidence either with the last report’s period and title, or for what is shown', async () => {
