@@ -5,7 +5,7 @@ import { type Clock, systemClock } from '../../sources/clock';
 import type { Io } from '../io';
 import { assertMemory } from '../../answers/input/memory';
 import type { RunAtOnce } from '../../answers/logSet/senderAttribution';
-import { msToSeconds, secondsToBigUsecs } from '../../log/time/units';
+import { msToSeconds, secondMs, secondsToBigUsecs } from '../../log/time/units';
 
 const redrawMs = 200;
 
@@ -106,6 +106,34 @@ export function runWithStatus<Result>(
   }
   if (updatedAt > begun) io.status?.('');
   return step.value;
+}
+
+/**
+ * Waits for the network, and shows for how long.
+ * @param task such as `Waiting for CloudTrail`
+ */
+export async function waitWithStatus<Result>(
+  answer: Promise<Result>,
+  task: string,
+  io: Pick<Io, 'status'>,
+  clock: Clock = systemClock,
+): Promise<Result> {
+  const { status } = io;
+  if (status === undefined) return answer;
+  const ended = new AbortController();
+  const showSeconds = async (): Promise<void> => {
+    for (let seconds = 1; ; seconds++) {
+      await clock.sleep(secondMs, ended.signal);
+      status(l10n.t('{0}, {1} s', task, seconds));
+    }
+  };
+  showSeconds().catch(() => undefined); // the answer ends the sleep
+  try {
+    return await answer;
+  } finally {
+    ended.abort();
+    status('');
+  }
 }
 
 /** Returns the runner with which `answers/` shows progress on the command line. */

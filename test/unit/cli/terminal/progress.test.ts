@@ -6,7 +6,9 @@ import {
   formatEventProgress,
   Progress,
   runWithStatus,
+  waitWithStatus,
 } from '../../../../src/cli/terminal/progress';
+import { VirtualClock } from '../../../fixtures/virtualClock';
 
 describe('the progress of long work', () => {
   function statusLines(
@@ -22,6 +24,16 @@ describe('the progress of long work', () => {
     }
     return lines;
   }
+
+  it('names what it waits for, and clears the line when the answer has come', async () => {
+    const clock = new VirtualClock(0);
+    const lines: string[] = [];
+    const io = { status: (line: string) => void lines.push(line) };
+    const answer = clock.sleep(2500).then(() => 'calls');
+    assert.equal(await waitWithStatus(answer, 'Waiting for CloudTrail', io, clock), 'calls');
+    await clock.sleep(5000);
+    assert.deepEqual(lines, ['Waiting for CloudTrail, 1 s', 'Waiting for CloudTrail, 2 s', '']);
+  });
 
   it('gives the count, the rate and the time left', () => {
     assert.deepEqual(statusLines([100, 10, 0.1], [4000, 5000, 0.25]), [
