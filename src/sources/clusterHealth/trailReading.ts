@@ -1,14 +1,16 @@
 import * as l10n from '@vscode/l10n';
 import { changeNames } from '../../log/reference/trailEvents';
-import { isCloudHsmEvent, type TrailEvent } from '../../log/trail/trailEvent';
-import { parseTrailEvents } from '../../log/trail/trailRecords';
+import { formatKeptRecord } from '../../log/trail/keptRecord';
+import { isCloudHsmEvent, parseTrailEvent, type TrailEvent } from '../../log/trail/trailEvent';
+import { findTrailRecords } from '../../log/trail/trailRecords';
 import { isoTime } from '../../log/time/moments';
 import type { MsRange } from '../../log/time/units';
 import type { HealthSource, TrailOptions } from '../model/healthSource';
+import type { LookedUpCall } from './callResult';
 
 /** CloudTrail events, newest first. */
 export interface TrailReading {
-  readonly events: readonly TrailEvent[];
+  readonly events: readonly LookedUpCall[];
   /**
    * Before this time (Unix ms), only the newest mutating events were read. Undefined if everything
    * was read.
@@ -32,13 +34,13 @@ export async function lookUpTrailEvents(
   { range, signal }: Pick<TrailOptions, 'range' | 'signal'>,
   maxPages: number,
 ): Promise<TrailReading> {
-  const events: TrailEvent[] = [];
+  const events: LookedUpCall[] = [];
   let cutAtMs: number | undefined;
   const part = { ...(range && { range }), ...(signal && { signal }) };
   try {
     let pages = 0;
     for await (const { records, hasMore } of health.trail(part)) {
-      events.push(...records.flatMap((record) => parseTrailEvents(record).events));
+      events.push(...records.flatMap(parseCalls));
       pages += 1;
       if (pages < maxPages || !hasMore) continue;
       cutAtMs = oldest(events);
@@ -78,7 +80,7 @@ async function lookUpChanges(
   signal: AbortSignal | undefined,
   known: ReadonlySet<string | undefined>,
 ): Promise<Pick<TrailReading, 'events' | 'partNames' | 'cause'>> {
-  const events: TrailEvent[] = [];
+  const events: LookedUpCall[] = [];
   const partNames = new Set<string>(changeNames);
   let cause: unknown;
   try {
@@ -88,9 +90,7 @@ async function lookUpChanges(
       const asked = { range, name, ...(signal && { signal }) };
       let isWhole = true;
       for await (const { records, hasMore } of health.trail(asked)) {
-        const own = records
-          .flatMap((record) => parseTrailEvents(record).events)
-          .filter(isCloudHsmEvent);
+        const own = records.flatMap(parseCalls).filter(isCloudHsmEvent);
         events.push(...own);
         found += own.length;
         pages += 1;
@@ -110,6 +110,14 @@ async function lookUpChanges(
     partNames: [...partNames],
     cause,
   };
+}
+
+/** A change may reach an audit, whose evidence stores its record. */
+function parseCalls(text: string): readonly LookedUpCall[] {
+  return findTrailRecords(text).records.map((record) => {
+    const call = parseTrailEvent(record);
+    return call.change === undefined ? call : { ...call, record: formatKeptRecord(record) };
+  });
 }
 
 function oldest(events: readonly TrailEvent[]): number | undefined {

@@ -3,6 +3,7 @@ import { AuditLog } from '../../log/table/auditLog';
 import { isoTime } from '../../log/time/moments';
 import { mayConcern, type TrailEvent } from '../../log/trail/trailEvent';
 import { clusterId, type HealthSource } from '../../sources/model/healthSource';
+import type { LookedUpCall } from '../../sources/clusterHealth/callResult';
 import {
   unreadTrailWarning,
   lookUpTrailEvents,
@@ -33,6 +34,10 @@ export interface LoadedEvents {
   readonly trail: readonly TrailEvent[];
   /** CloudTrail is incomplete before this time (Unix ms); undefined if complete. */
   readonly trailCutAtMs: number | undefined;
+  /** The calls that changed HSMs or backups. An audit also needs those on other clusters. */
+  readonly changes: readonly LookedUpCall[];
+  /** The ARN of any stream, which shows the account; undefined if none was listed. */
+  readonly streamArn: string | undefined;
   /** Whether the cluster has no log group, or no stream in it. */
   readonly hasNoLogs: boolean;
   readonly notes: readonly string[];
@@ -62,6 +67,8 @@ export async function* loadTimelineEvents(
     yield {
       streams: streams.value?.logs ?? [],
       trail: (trail?.events ?? []).filter((event) => mayConcern(event, clusterId(cluster))),
+      changes: (trail?.events ?? []).filter(({ change }) => change !== undefined),
+      streamArn: streams.value?.streamArn,
       trailCutAtMs: read === undefined ? range.to : trail?.cutAtMs,
       hasNoLogs:
         streams.value?.isEmpty ??
@@ -80,6 +87,7 @@ export async function* loadTimelineEvents(
 
 interface StreamLogs {
   readonly logs: readonly StreamLog[];
+  readonly streamArn: string | undefined;
   readonly isCut: boolean;
   /** Whether the log group has no streams at all. */
   readonly isEmpty: boolean;
@@ -160,5 +168,5 @@ async function fetchStreamLogs(
     cutAtMs: range.to,
   }));
   logs.push(...others);
-  return { logs, causes, isCut, isEmpty: listed.length === 0 };
+  return { logs, causes, isCut, isEmpty: listed.length === 0, streamArn: listed[0]?.arn };
 }

@@ -40,6 +40,7 @@ describe('a Health tab of an earlier extension host', () => {
       update: (_: string, state: unknown) => Promise.resolve(void (saved = state)),
     } as vscode.Memento;
     const views = new HealthViews({
+      keptSafety: { addCalls: () => undefined },
       extensionUri,
       sourceOf: () => {
         throw new HumanError('This test has no connection.');

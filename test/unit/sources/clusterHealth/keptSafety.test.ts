@@ -4,9 +4,10 @@ import { hourMs } from '../../../../src/log/time/units';
 import {
   type GroupSafety,
   hasUnreadParts,
-  readGroupSafety,
 } from '../../../../src/sources/clusterHealth/groupSafety';
+import { lookUpTrailEvents } from '../../../../src/sources/clusterHealth/trailReading';
 import { KeptSafety } from '../../../../src/sources/clusterHealth/keptSafety';
+import { logGroupArnOf } from '../../../../src/sources/model/arn';
 import { HumanError } from '../../../../src/sources/humanError';
 import type { TrailOptions } from '../../../../src/sources/model/healthSource';
 import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
@@ -30,6 +31,8 @@ describe('what was read of a log group, when a later reading fails', () => {
   /** Matches `settings`, `streams`, `facts`, or `trail` and the name of the calls. */
   let failing: RegExp | undefined;
   let failure: HumanError;
+  /** Holds back the answer to the next look-up of all CloudHSM calls. */
+  let held: { readonly onAsked: () => void; readonly until: Promise<void> } | undefined;
 
   function answer<Value>(request: string, value: Value): Promise<Value> {
     return failing?.test(request) === true ? Promise.reject(failure) : Promise.resolve(value);
@@ -43,6 +46,12 @@ describe('what was read of a log group, when a later reading fails', () => {
         const found = records.filter(({ eventName, eventSource }) =>
           name === undefined ? eventSource.startsWith('cloudhsm') : eventName === name,
         );
+        if (name === undefined && held !== undefined) {
+          const { onAsked, until } = held;
+          held = undefined;
+          onAsked();
+          await until;
+        }
         yield await answer(`trail ${name}`, { records: found.map((one) => JSON.stringify(one)) });
       },
     };
@@ -75,7 +84,7 @@ describe('what was read of a log group, when a later reading fails', () => {
   }
 
   async function read(eventsArn = arnIn(own), hasKeyStore = false): Promise<GroupSafety> {
-    return kept.merge(source, (await readGroupSafety(source, cluster, hasKeyStore))!, eventsArn);
+    return (await kept.read(source, cluster, hasKeyStore, () => eventsArn))!;
   }
 
   const callersOf = ({ deletions, clusterCalls }: GroupSafety) =>
@@ -166,6 +175,72 @@ describe('what was read of a log group, when a later reading fails', () => {
     failing = /streams/;
     const safety = await read();
     assert.deepEqual([safety.deletions.value.length, warningOf(safety)], [2, '']);
+  });
+
+  it('has covered the time up to the last good reading, and no later one', async () => {
+    const readAtMs = nowMs;
+    failing = /trail/;
+    for (let hour = 0; hour < 2; hour++) {
+      nowMs += hourMs;
+      const { covered } = (await read()).deletions;
+      assert.deepEqual(covered, [{ from: readAtMs - 90 * 24 * hourMs, to: readAtMs }]);
+    }
+  });
+
+  /** Begins a reading whose answer on backups is on its way. The result lets it end. */
+  async function beginSlowReading(): Promise<() => Promise<GroupSafety>> {
+    const asked = Promise.withResolvers<void>();
+    const answered = Promise.withResolvers<void>();
+    held = { onAsked: asked.resolve, until: answered.promise };
+    const reading = read();
+    await asked.promise;
+    return () => {
+      answered.resolve();
+      return reading;
+    };
+  }
+
+  for (const late of [undefined, /trail/]) {
+    it(`is not replaced by an older reading that ${late ? 'fails' : 'ends'} later`, async () => {
+      const finish = await beginSlowReading();
+      addCall('trudy', 'DeleteBackup');
+      retentionDays = 400;
+      await read();
+      failing = late;
+      const safety = await finish();
+      assert.deepEqual(callersOf(safety), ['eve', 'mallory', 'trudy']);
+      assert.deepEqual([safety.settings.value?.retentionDays, warningOf(safety)], [400, '']);
+    });
+  }
+
+  async function showHealth(streamArn = arnIn(own)): Promise<void> {
+    const { events } = await lookUpTrailEvents(await source.health!(), {}, 1);
+    kept.addCalls(source, streamArn, events);
+  }
+
+  it('gains a call from Health with its record, even during a reading that has passed it', async () => {
+    const finish = await beginSlowReading();
+    addCall('trudy', 'DeleteBackup');
+    await showHealth();
+    const safety = await finish();
+    assert.deepEqual(callersOf(safety), ['eve', 'mallory', 'trudy']);
+    assert.ok(safety.clusterCalls.value.every(({ record }) => record?.includes('DeleteBackup')));
+  });
+
+  it('is passed on to the listeners of its log group, until they leave', async () => {
+    const heard: string[] = [];
+    const listening = kept.listen({
+      shows: (from, arn) => from === source && arn === logGroupArnOf(arnIn(own)),
+      onReading: (safety) => heard.push(`reading ${callersOf(safety).join()}`),
+      onCalls: (calls) => heard.push(`calls ${calls.map(({ who }) => who).join()}`),
+    });
+    for (const arn of [arnIn(own), arnIn(other)]) {
+      await read(arn);
+      await showHealth(arn);
+    }
+    listening.dispose();
+    await read();
+    assert.deepEqual(heard, ['reading eve,mallory', 'calls mallory']);
   });
 
   describe('the warning of a report', () => {

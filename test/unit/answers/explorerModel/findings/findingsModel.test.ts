@@ -381,6 +381,30 @@ describe('the Findings view', () => {
     assert.equal(shownFindings(quiet).verdict?.allClear?.title, 'No event matches the search');
   });
 
+  for (const [absence, title, count, note] of [
+    ['reading', 'Waiting for CloudTrail…', '…', /^CloudTrail is being read\..*\[\]$/m],
+    [
+      'failed',
+      'No open incidents in what could be read',
+      '?',
+      /^CloudTrail could not be read: .*\[Reload Events\]$/m,
+    ],
+  ] as const) {
+    it(`gives no plain all-clear while the state of CloudTrail is “${absence}”`, () => {
+      const model = exploredCluster(smallCluster());
+      const reviews = model.facts.verdict!.incidents.reduce(
+        (rules, incident) => withReview(rules, incident, 'Set-up'),
+        '{}',
+      );
+      atOnce(model.checkRules(readRules(reviews), absence));
+      const shown = shownFindings(model);
+      assert.equal(shown.verdict?.allClear?.title, title);
+      assert.match(notesOf(shown), note);
+      assert.equal(badgeOf(model)?.count, count);
+      assert.match(badgeOf(model)?.label ?? '', /^0 incidents to review\. CloudTrail /);
+    });
+  }
+
   it('shows the first 50 of many incidents, and more on request @slow', () => {
     const cluster = smallCluster();
     for (let attempt = 0; attempt < 120; attempt++) {

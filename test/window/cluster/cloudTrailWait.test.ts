@@ -1,0 +1,109 @@
+import * as assert from 'node:assert/strict';
+import * as path from 'node:path';
+import { hourMs, minuteMs } from '../../../src/log/time/units';
+import { startEndpoint, type Endpoint } from '../../endpoint/server';
+import { seedScript } from '../../fixtures/cluster/seededScript';
+import { ExplorerPage } from '../explorerPage';
+import { takePicture } from '../pictures';
+import { editorAction, rowMenu } from '../treeActions';
+import { useWindow } from '../useWindow';
+
+const ClusterId = 'cluster-abcdefghij2';
+const lookUps = { operation: 'LookupEvents' };
+
+describe('the findings of a cluster whose log has no incident', () => {
+  let endpoint: Endpoint;
+  beforeEach(async () => {
+    endpoint = await startEndpoint();
+    const logins = ['0 a 1.1 LOGIN bob', '60 a 2.1 LOGIN bob'];
+    seedScript(endpoint, `/aws/cloudhsm/${ClusterId}`, logins, Date.now() - hourMs / 2);
+    endpoint.surroundings.clusters.push({
+      ClusterId,
+      State: 'ACTIVE',
+      HsmType: 'hsm2m.medium',
+      CreateTimestamp: new Date(0),
+      Hsms: [{ HsmId: 'hsm-aaaaaaaaaaa', State: 'ACTIVE', AvailabilityZone: 'us-east-1a' }],
+    });
+  });
+  afterEach(() => endpoint.stop());
+
+  const window = useWindow(() => ({
+    size: { width: 1280, height: 800 },
+    files: {},
+    settings: {
+      'cloudhsm.showSample': false,
+      'cloudhsm.connections': [{ name: 'ours', region: 'us-east-1', endpoint: endpoint.url }],
+    },
+  }));
+  const explorer = new ExplorerPage(window);
+  const tab = () => explorer.page.getByRole('tab', { name: /^Findings/ });
+  const heading = (name: string) => explorer.findings.getByRole('heading', { name, exact: true });
+  const waitForText = (text: string) => explorer.findings.getByText(text).first().waitFor();
+
+  async function openFindings(): Promise<void> {
+    await window().showSideBar('CloudHSM');
+    await window().expandTreeRow('ours');
+    await rowMenu(window(), ClusterId, 'Open Cluster Decoded');
+    await tab().click();
+  }
+
+  function deleteBackup(userName: string): void {
+    const backupId = `backup-${userName.padEnd(11, 'x')}`;
+    const call = {
+      eventID: backupId,
+      eventTime: new Date(Date.now() - minuteMs).toISOString(),
+      eventSource: 'cloudhsm.amazonaws.com',
+      eventName: 'DeleteBackup',
+      userIdentity: { type: 'IAMUser', userName },
+      requestParameters: { backupId },
+      responseElements: { backup: { backupId, clusterId: ClusterId } },
+    };
+    endpoint.surroundings.trail.push(call);
+  }
+
+  it('wait for CloudTrail before they give the all-clear, and say if it fails', async () => {
+    const release = endpoint.faults.hold(lookUps);
+    await openFindings();
+    await heading('Waiting for CloudTrail…').waitFor();
+    await explorer.page.getByRole('status').getByText('CloudTrail is being read').waitFor();
+    assert.match((await tab().getAttribute('aria-label')) ?? '', /CloudTrail is being read/);
+    await takePicture(window(), 'cloudtrail-waiting');
+    release();
+    await heading('No open incidents').waitFor();
+
+    const allow = endpoint.faults.add({ kind: 'accessDenied' }, lookUps);
+    await editorAction(window(), 'Reload Events');
+    await heading('No open incidents in what could be read').waitFor();
+    await waitForText('CloudTrail could not be read');
+    await takePicture(window(), 'cloudtrail-denied');
+    allow();
+    await explorer.findings.getByRole('button', { name: 'Reload Events' }).click();
+    await heading('No open incidents').waitFor();
+  });
+
+  it('gain the calls that Reload Events, a report or Health has read', async () => {
+    await openFindings();
+    await heading('No open incidents').waitFor();
+    deleteBackup('eve');
+    await editorAction(window(), 'Reload Events');
+    await waitForText('eve deleted');
+
+    deleteBackup('trudy');
+    const release = endpoint.faults.hold(lookUps);
+    await window().runCommand('CloudHSM: Write Report…');
+    const list = window().page.locator('.quick-input-list');
+    await list.getByText('The whole log').click();
+    await list.getByText('Do not verify').click();
+    await window().saveAs('report.html', path.join(window().folder!, 'report.html'));
+    await window().notification('Waiting for CloudTrail…');
+    await takePicture(window(), 'cloudtrail-progress');
+    release();
+    await waitForText('trudy deleted');
+
+    deleteBackup('mallory');
+    await window().runCommand('CloudHSM: Show Health');
+    await explorer.page.getByText('DeleteBackup').nth(2).waitFor({ state: 'attached' });
+    await window().runCommand('View: Close Editor');
+    await waitForText('mallory deleted');
+  });
+});
