@@ -11,17 +11,15 @@ import type { StepRunner, Steps } from '../../log/collections/slices';
 import type { AuditLog } from '../../log/table/auditLog';
 import { tallyOf, streamsOf } from '../../log/table/pieceTally';
 import type { UsecsRange } from '../../log/time/units';
-import { parseLogGroupArn } from '../../sources/model/arn';
 import { type LogSet, listUnreadReasons } from '../logSet/logSet';
-import { type Checksum, clustersOf, logName } from '../input/namedLog';
+import { type Checksum, clustersOf, findLogGroupArn, logName } from '../input/namedLog';
 
 /** The account and region are known only for logs that were fetched. */
 export function findReportSubject(
   { logs }: LogSet,
   paths: readonly (string | null)[],
 ): ReportSubject {
-  const arn = logs.find((log) => log.arn !== undefined)?.arn ?? '';
-  const { account, region } = parseLogGroupArn(arn.replace(/:log-stream:.*/s, '')) ?? {};
+  const { account, region } = findLogGroupArn(logs) ?? {};
   return { cluster: clustersOf(logs)[0], account, region, folder: findCommonFolder(paths) };
 }
 

@@ -4,7 +4,7 @@ import * as path from 'node:path';
 import { parseTree, type ParseError } from 'jsonc-parser';
 import { Archives } from './archives/archives';
 import { besidesEvidence, isEvidence } from './evidenceFolder';
-import { cacheFolder } from './pathNames';
+import { cacheFolder, callsFolderPrefix } from './pathNames';
 import { readShortText } from './shortText';
 
 const gitEntries = ['HEAD', 'objects', 'refs'];
@@ -85,6 +85,8 @@ async function* walkPath(
   }
 }
 
+const callsFolderName = new RegExp(String.raw`^${callsFolderPrefix}[\da-f]{32}$`);
+
 /** Lists the streams of a folder that is our cache, or one stream of it; undefined for any other folder. */
 async function findCachedStreams(
   folder: string,
@@ -95,7 +97,10 @@ async function findCachedStreams(
     entries.some((name) => tallyFileName.test(name)) ||
     (entries.includes('stream.json') && entries.some((name) => cachedFileName.test(name)));
   if (isStream(names)) return [folder];
-  if (path.basename(path.resolve(folder)) !== cacheFolder) return undefined;
+  const own = path.basename(path.resolve(folder));
+  // A copy of the cache may have another name. Its calls are read with its streams.
+  if (callsFolderName.test(own)) return [];
+  if (own !== cacheFolder) return undefined;
   const streams: string[] = [];
   for (const name of names.toSorted()) {
     const inner = path.join(folder, name);

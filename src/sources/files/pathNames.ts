@@ -5,6 +5,9 @@ import { hasHsmId, hsmIdIn, isUsualHsmId, isWordLikeHsmId } from '../../log/synt
 /** The subfolder that `--cache` creates, so that removing leftover files never touches the user's own. */
 export const cacheFolder = 'cloudhsm-logs-cache';
 
+/** In that subfolder, a log group's calls from CloudTrail are in a folder with this prefix and a hash. */
+export const callsFolderPrefix = 'calls-';
+
 /** An object of an export task. The group is what a downloader has added to its name. */
 export const exportedObjectName = /(?:^|[\\/])\.?0\d{5}(?:\.gz([^\\/]*))?$/;
 

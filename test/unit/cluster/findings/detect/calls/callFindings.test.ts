@@ -225,7 +225,9 @@ describe('the time that CloudTrail covers', () => {
     spans.map((span) => savedTrail([], span));
   const eventHistory = (from: number): NamedListing => {
     const { calls, ...rest } = savedTrail([], [from, 21]);
-    return { ...rest, calls: { ...calls!, isLookUp: true } };
+    const covered = [{ from: calls!.from, to: Infinity }];
+    const lookUp = { covered, unread: undefined, isCut: false, historyFromUsecs: calls!.from };
+    return { ...rest, calls: { ...calls!, lookUp } };
   };
 
   it('only needs to include the audited period', () => {

@@ -94,7 +94,12 @@ describe('key material that AWS KMS could not delete', () => {
 describe('the calls of AWS KMS', () => {
   const lookUp = (from: number, unread?: string) => ({
     ...trail(failure(1, 1000)),
-    lookUp: { from: atSecond(from), unread },
+    lookUp: {
+      covered: unread === undefined ? [{ from: atSecond(from), to: Infinity }] : [],
+      unread,
+      isCut: false,
+      historyFromUsecs: atSecond(from),
+    },
   });
 
   it('do not activate the rules on lists of keys and users', () => {
@@ -123,14 +128,16 @@ describe('the calls of AWS KMS', () => {
   });
 
   tableTest(
-    'leave the rule untested unless they reach back to the start of the log, or of a later period',
+    'leave the rule untested unless they reach back to the start of the period, or else of the log',
     ([known, from]: readonly [number, number]) =>
       untestedReason(rule, audit([lookUp(known)], { from: atSecond(from) })).includes(
         'only the last 90 days',
       ),
     [
-      [[0, -100], false],
-      [[1, -100], true],
+      [[0, -Infinity], false],
+      [[1, -Infinity], true],
+      [[-100, -100], false],
+      [[0, -100], true],
       [[500, 500], false],
       [[501, 500], true],
     ],

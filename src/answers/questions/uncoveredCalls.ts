@@ -1,0 +1,89 @@
+/** The times of a stated period for which CloudTrail was not read, the reason, and what would help. */
+import * as l10n from '@vscode/l10n';
+import {
+  findUncoveredTimes,
+  isBlocked,
+  reachesHistory,
+} from '../../cluster/findings/detect/calls/callCoverage';
+import type { UncoveredCalls, Verdict } from '../../cluster/findings/verdict';
+import { joinSentences } from '../../cluster/phrases';
+import { UnreadTimes } from '../../cluster/unreadTimes';
+import type { LookUpCoverage } from '../../log/listings/listing';
+import { printable } from '../../log/text/printable';
+import type { UsecsRange } from '../../log/time/units';
+import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { coverageOf } from './lookedUpCalls';
+import { listUntestedParts } from './trailFailure';
+
+/** The times that the look-ups of one kind of call have left uncovered. */
+interface Shortfall {
+  readonly lookUp: LookUpCoverage;
+  readonly times: readonly UsecsRange[];
+}
+
+/** Undefined for files, without a stated period, and if no active rule lacks calls of the period. */
+export function findUncoveredCalls(
+  verdict: Verdict,
+  safety: GroupSafety | undefined,
+): UncoveredCalls | undefined {
+  const { facts, from, to } = verdict;
+  if (safety === undefined || (from === -Infinity && to === Infinity)) return undefined;
+  const shortfalls = listUntestedParts(verdict).flatMap((part): Shortfall | [] => {
+    const calls = safety[part];
+    if (calls === undefined) return [];
+    const lookUp = coverageOf(calls, safety);
+    const times = findUncoveredTimes(facts, lookUp);
+    return times.length === 0 ? [] : { lookUp, times };
+  });
+  if (shortfalls.length === 0) return undefined;
+  const { ranges } = new UnreadTimes(shortfalls.flatMap(({ times }) => times));
+  const reason = joinSentences(
+    describeCause(shortfalls, safety),
+    describeWayOn(shortfalls, verdict, safety),
+  );
+  return { times: ranges, reason };
+}
+
+function describeCause(
+  shortfalls: readonly Shortfall[],
+  { cache, historyFromMs }: GroupSafety,
+): string {
+  const isOld = shortfalls.some(({ times, lookUp: { historyFromUsecs = -Infinity } }) =>
+    times.some(({ from }) => from < historyFromUsecs),
+  );
+  const unread = shortfalls.find(
+    ({ times, lookUp }) =>
+      lookUp.unread !== undefined && (isBlocked(lookUp) || reachesHistory(times, lookUp)),
+  )?.lookUp.unread;
+  const ofCache = cache?.problems.length
+    ? l10n.t('Some of the cache’s calls could not be used.')
+    : l10n.t('The cache has no look-up of that time.');
+  return joinSentences(
+    isOld && l10n.t('CloudTrail’s history has only the last 90 days.'),
+    cache !== undefined && (isOld || historyFromMs === undefined) && ofCache,
+    unread && printable(unread, 500),
+  );
+}
+
+/** A failure has its own advice, and no file stands in for it. */
+function describeWayOn(
+  shortfalls: readonly Shortfall[],
+  { facts }: Verdict,
+  { cache, historyFromMs, isTrailSkipped }: GroupSafety,
+): string | undefined {
+  if (isTrailSkipped === true)
+    return l10n.t('Audit again with CloudTrail, and add a trail’s files for any older days.');
+  if (shortfalls.some(({ lookUp }) => isBlocked(lookUp))) return undefined;
+  const listings = facts.record.names.calls?.sources.map(({ calls }) => calls) ?? [];
+  const files = listings.filter(({ lookUp }) => lookUp === undefined);
+  const advice =
+    files.length === 0
+      ? l10n.t('Add a trail’s files for that time.')
+      : l10n.t('The trail’s files that were given lack it too: add those of that time and region.');
+  return joinSentences(
+    files.find(({ unread }) => unread !== undefined)?.unread ?? advice,
+    historyFromMs === undefined &&
+      l10n.t('For the last 90 days, you can audit the log group itself.'),
+    cache === undefined && l10n.t('From now on, the nightly job can keep the calls in its cache.'),
+  );
+}
