@@ -7,6 +7,7 @@ import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { printable } from '../text/printable';
 import { maskSecrets } from '../text/secrets';
 import { callCell } from '../reference/trailEvents';
+import { beginsReportCalls } from '../trail/reportCalls';
 import { type Listing, noListing } from './listing';
 import { mayBeTrail } from './trailListing';
 
@@ -47,6 +48,10 @@ export function describeUnusedOutput(text: string): string | undefined {
 }
 
 function describeProblem(text: string): string | undefined {
+  if (beginsReportCalls(text))
+    return l10n.t(
+      'it has only the calls that one report rests on, and does not show that there were no others, so it is not read. To audit calls, use the log group, its cache, or a trail’s own files.',
+    );
   const unused = describeUnusedOutput(text);
   if (unused !== undefined) return unused;
   if (successfulAnswer.test(text))

@@ -9,6 +9,7 @@ import { recogniseOtherOutput } from '../../log/listings/otherOutput';
 import { mayBeListing, readListing } from '../../log/listings/readListing';
 import { readTrailListing } from '../../log/listings/trailListing';
 import { formatBytes } from '../../log/text/quantities';
+import { beginsReportCalls } from '../../log/trail/reportCalls';
 import { HumanError } from '../humanError';
 import { readBytesAt } from './byteChunks';
 import { openBytes, type ReopenedBytes, type StoredFile } from './fileBytes';
@@ -38,6 +39,7 @@ export function readListingFile(stored: StoredFile): Listing | undefined {
     const head = readBytesAt(file, 0, headLength);
     const isPacked = isGzip(head);
     text = decode(isPacked ? head.subarray(0, packedHeadLength) : head).text;
+    if (beginsReportCalls(text)) return recogniseOtherOutput(text);
     if (!mayBeListing(text)) {
       if (!isPacked && size <= head.length) return recogniseOtherOutput(text);
       if (isPacked || size > maxSearchedBytes || hasAuditEvents(text)) return undefined;
