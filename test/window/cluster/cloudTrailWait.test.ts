@@ -65,7 +65,9 @@ describe('the findings of a cluster whose log has no incident', () => {
     const release = endpoint.faults.hold(lookUps);
     await openFindings();
     await heading('Waiting for CloudTrail…').waitFor();
-    await explorer.page.getByRole('status').getByText('CloudTrail is being read').waitFor();
+    await explorer.page
+      .locator('[aria-live]', { hasText: 'CloudTrail is being read' })
+      .waitFor({ state: 'attached' });
     assert.match((await tab().getAttribute('aria-label')) ?? '', /CloudTrail is being read/);
     await takePicture(window(), 'cloudtrail-waiting');
     release();
@@ -102,7 +104,8 @@ describe('the findings of a cluster whose log has no incident', () => {
 
     deleteBackup('mallory');
     await window().runCommand('CloudHSM: Show Health');
-    await explorer.page.getByText('DeleteBackup').nth(2).waitFor({ state: 'attached' });
+    await explorer.page.locator('.timeline canvas[style*="width"]').waitFor();
+    await explorer.page.getByText('CloudTrail is still being read').waitFor({ state: 'hidden' });
     await window().runCommand('View: Close Editor');
     await waitForText('mallory deleted');
   });
