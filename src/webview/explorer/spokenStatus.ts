@@ -64,8 +64,8 @@ function topicOf({ content, isBrief }: PageNote): string {
 /** Live changes counts and times every few seconds. This chooses what is still worth saying. */
 export class SpokenStatus {
   private lastText = '';
-  /** The places of the answers that were given since the user last asked. */
-  private readonly answered = new Set<number>();
+  /** The answers that were given since the user last asked, by their place. */
+  private readonly answered = new Map<number, string>();
   /** The notes that were said, by topic. */
   private readonly heard = new Map<string, PageNote>();
 
@@ -91,10 +91,12 @@ export class SpokenStatus {
   }
 
   private takeAnswers(answers: readonly string[]): readonly string[] {
-    const added = [...answers.entries()].filter(
-      ([at, text]) => text !== '' && !this.answered.has(at),
-    );
-    for (const [at] of added) this.answered.add(at);
+    const added = [...answers.entries()].filter(([at, text]) => {
+      const given = this.answered.get(at);
+      // An answer such as "Waiting for CloudTrail…" promises another.
+      return text !== '' && (given === undefined || (given.endsWith('…') && !text.endsWith('…')));
+    });
+    for (const [at, text] of added) this.answered.set(at, text);
     return added.map(([, text]) => text);
   }
 

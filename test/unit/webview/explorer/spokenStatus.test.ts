@@ -36,6 +36,20 @@ describe('the status that a screen reader announces', () => {
     assert.equal(takeLive('4 of 11 events', ...notes), '');
   });
 
+  it('gives in Live the answer that it has waited for', () => {
+    spoken.expectAnswer();
+    const answers = [
+      'Waiting for CloudTrail…',
+      'Waiting for CloudTrail…',
+      '2 incidents',
+      '3 incidents',
+    ];
+    assert.deepEqual(
+      answers.map((answer) => takeLive(answer)),
+      ['Waiting for CloudTrail…', '', '2 incidents.', ''],
+    );
+  });
+
   it('has a later gap, but not the same one after a replay', () => {
     const gap = { ...warningNote('2 missing'), isBrief: true };
     const none = { ...plainNote('None missing'), isBrief: true };
