@@ -252,8 +252,14 @@ describe('what was read of a log group, when a later reading fails', () => {
     });
 
     it('says how to end it after a denial', async () => {
-      [failing, failure] = [/trail/, new HumanError('Denied.')];
+      const summary = { cause: 'No permission', missingAction: 'cloudtrail:LookupEvents' };
+      [failing, failure] = [/trail/, new HumanError('Denied.', undefined, { summary })];
       assert.match(warningOf(await read()), /^CloudTrail could not.*Denied.*rules file\.$/);
+    });
+
+    it('has no such advice after another lasting failure, such as a dismissed MFA prompt', async () => {
+      [failing, failure] = [/trail/, new HumanError('No code was entered. Try again.', 'retry')];
+      assert.match(warningOf(await read()), /^CloudTrail could not.*No code was entered\.$/);
     });
 
     it('is left out if only CloudHSM refuses, or if no rule needs CloudTrail', async () => {
