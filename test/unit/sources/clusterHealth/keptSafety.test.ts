@@ -189,13 +189,13 @@ describe('what was read of a log group, when a later reading fails', () => {
 
   /** Begins a reading whose answer on backups is on its way. The result lets it end. */
   async function beginSlowReading(): Promise<() => Promise<GroupSafety>> {
-    const asked = Promise.withResolvers<void>();
-    const answered = Promise.withResolvers<void>();
-    held = { onAsked: asked.resolve, until: answered.promise };
+    const asked = Promise.withResolvers<undefined>();
+    const answered = Promise.withResolvers<undefined>();
+    held = { onAsked: () => asked.resolve(undefined), until: answered.promise };
     const reading = read();
     await asked.promise;
     return () => {
-      answered.resolve();
+      answered.resolve(undefined);
       return reading;
     };
   }
