@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { EvidenceManifest } from '../../../../src/answers/export/manifest';
 import { mayHoldEvents } from '../../../../src/answers/input/fileContent';
 import { looksLikeClientLog } from '../../../../src/log/client/lines/looksLikeClientLog';
@@ -127,6 +127,21 @@ describe('the calls in evidence @slow', () => {
       );
     });
   }
+
+  it('include those that only the cache still has', async () => {
+    const cache = group.pathOf('cache');
+    trail.push(...unwanted, ...wanted);
+    await runOnDisk(['audit', logGroup, '--cache', cache]);
+    trail.length = 0;
+    for (const input of [[cache], [logGroup, '--cache', cache]]) {
+      rmSync(folder, { recursive: true, force: true });
+      await exportEvidence(...input, ...period);
+      assert.deepEqual(
+        listIds(),
+        wanted.map(({ eventID }) => eventID),
+      );
+    }
+  });
 
   it('include those of AWS KMS, which name keys', async () => {
     const created = kmsCall('CreateKey', 1, Date.UTC(2026, 2, 8), cluster);

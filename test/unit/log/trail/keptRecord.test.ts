@@ -89,14 +89,16 @@ describe('the stored part of a CloudTrail record', () => {
       assert.doesNotMatch(formatKeptRecord(replaceLeaves(record) as JsonMembers), /janes-laptop/);
   });
 
-  it('masks an access key id in the name of the caller', () => {
-    for (const userIdentity of [
-      { principalId: 'AROAEXAMPLE:ASIAMADEUPKEYID00001' },
-      { arn: 'arn:aws:sts::111122223333:assumed-role/Admin/AKIAMADEUPKEYID00001' },
-    ]) {
-      const { events } = parseTrailEvents(formatKeptRecord({ ...varied[0], userIdentity }));
-      assert.match(events[0]!.who!, /^(?:AROAEXAMPLE:|Admin\/)\[access key id\]$/);
-    }
+  it('masks an access key id in a parameter and in a quoted message', () => {
+    const keyId = 'AKIAMADEUPKEYID00001';
+    const record = { ...varied[0], requestParameters: { policyName: keyId }, errorMessage: keyId };
+    assert.equal(formatKeptRecord(record).match(/\[access key id\]/g)?.length, 2);
+  });
+
+  it('has the name of the caller unchanged, on which the id of an incident depends', () => {
+    const arn = 'arn:aws:sts::111122223333:assumed-role/Admin/AKIAMADEUPKEYID00001';
+    const { events } = parseTrailEvents(formatKeptRecord({ ...varied[0], userIdentity: { arn } }));
+    assert.equal(events[0]?.who, 'Admin/AKIAMADEUPKEYID00001');
   });
 
   it('is the same when it is stored again', () => {
