@@ -2,6 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { AuditDocuments } from '../../../src/vscode/editor/reading/auditDocuments';
 import { RawLogLenses, type FetchedDocument } from '../../../src/vscode/streams/rawLogLenses';
+import { uncheckedExcerptMessage } from '../../../src/vscode/problems/excerptRules';
 import { ProblemFixes } from '../../../src/vscode/problems/problemFixes';
 import { partlyLoadedCode } from '../../../src/vscode/problems/problemSource';
 import { problemSource } from '../../../src/vscode/problems/problemSource';
@@ -123,6 +124,25 @@ describe('a document that holds a part of its stream', () => {
     const [top] = await lenses(whole);
     assert.equal(top?.command, '');
     assert.match(top.title, /^The stream begins here/);
+  });
+
+  it('has one link if it is empty because a fetch did not finish', async () => {
+    const shown = await lenses({ ...part, isRange: true, eventCount: 0, missing: 'Cancelled.' });
+    assert.deepEqual(
+      shown.map(({ title }) => title),
+      ['$(warning) Cancelled. Fetch what is missing'],
+    );
+  });
+
+  it('names the light bulb in Problems where a file names the quick fix', () => {
+    assert.match(
+      uncheckedExcerptMessage(8, { isStream: true, isReadOnly: true }),
+      /other text\. Use the light bulb in Problems to check it\.$/,
+    );
+    assert.equal(
+      uncheckedExcerptMessage(8, { isStream: false, isReadOnly: false }),
+      'May be an excerpt: not checked for gaps, order, other text or incidents. Use the quick fix to check it.',
+    );
   });
 
   it('shows what could not be fetched at the top, as plain text', async () => {

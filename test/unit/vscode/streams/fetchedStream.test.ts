@@ -142,6 +142,38 @@ describe('a stream that is open', () => {
     });
   });
 
+  describe('that has older pages', () => {
+    it('asks once after each of them whether it is whole', async () => {
+      const source = new MemorySource(events(1000), 500);
+      const fetched = open(source);
+      await fetched.load();
+      await fetched.loadOlder();
+      for (let time = 0; time < 2; time++) assert.equal(await fetched.checkStart(), false);
+      assert.deepEqual([fetched.hasOlder, source.requestCount], [true, 3]);
+      await fetched.loadOlder();
+      assert.equal(await fetched.checkStart(), true);
+      assert.deepEqual([fetched.hasOlder, fetched.text], [false, text(events(1000))]);
+    });
+
+    it('asks after a reload if it had no answer yet', async () => {
+      const source = new MemorySource(events(400), 500);
+      const fetched = open(source);
+      await fetched.load();
+      await fetched.loadOlder();
+      await reopen();
+      const restored = open({
+        ...emptyListings,
+        async *read(stream, options) {
+          for await (const page of source.read(stream, options))
+            if (page.events.length > 0 || page.next === undefined) yield page;
+        },
+      });
+      await restored.load();
+      assert.equal(await restored.checkStart(), true);
+      assert.equal(restored.text, text(events(400)));
+    });
+  });
+
   it('does not look for its start after a full first page', async () => {
     const source = new MemorySource(events(250), 2000);
     const fetched = open(source);
