@@ -83,7 +83,7 @@ class Page {
     this.links = links;
     this.search = new SearchLine({
       strings,
-      search: (text, caret) => this.sendSearch(text, caret),
+      search: (text, caret) => this.sendSearch(text, caret === undefined ? {} : { caret }),
       suggest: (text, caret) => send({ type: 'suggest', text, caret }),
       remember: (text) => send({ type: 'remember', text }),
       leave: () => this.focusView(),
@@ -347,9 +347,9 @@ class Page {
     return true;
   }
 
-  private sendSearch(text: string, caret?: number): void {
+  private sendSearch(text: string, options: { caret?: number; isBack?: boolean } = {}): void {
     this.searchesSent++;
-    this.send({ type: 'search', text, ...(caret !== undefined && { caret }) });
+    this.send({ type: 'search', text, ...options });
   }
 
   private follow(search: string, event?: string, toView: ViewId = 'events'): void {
@@ -373,7 +373,7 @@ class Page {
     const link = trail.at(-1);
     if (link === undefined) return;
     this.setState({ trail: trail.slice(0, -1) });
-    this.sendSearch(link.from);
+    this.sendSearch(link.from, { isBack: true });
     this.choose(link.view);
     this.focusView();
   }

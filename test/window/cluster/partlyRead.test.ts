@@ -90,4 +90,15 @@ describe('a cluster of which the explorer has read only the last days', () => {
     await explorer.row('crowd_0').waitFor();
     await takePicture(window(), 'unread-surroundings');
   });
+
+  it('is on an event of the unread time again after a reload', async () => {
+    await findKey();
+    await explorer.row('Deleted key').locator('.time').click();
+    await explorer.page.locator('.details', { hasText: 'Deleted key' }).waitFor();
+    await explorer.search.fill('');
+    await explorer.waitForCoverage(/^[\d,]+ events/);
+    await explorer.waitForSelection('Deleted key');
+    await window().reload();
+    await explorer.waitForSelection('Deleted key');
+  });
 });

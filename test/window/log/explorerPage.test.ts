@@ -390,12 +390,12 @@ describe("the explorer's page in a browser of its own", () => {
     await waitForMessage('top', { row: undefined });
   });
 
-  it('reports its scroll position before it selects a revealed row that is not loaded yet', async () => {
+  it('reports its scroll position before it confirms a revealed row that is not loaded yet', async () => {
     await open();
     await show({ lines: 5000 });
-    await view.send({ type: 'reveal', version: 1, line: 4000 });
+    await view.send({ type: 'reveal', version: 1, line: 4000, id: 'far down' });
     const all = await view.sent();
-    const top = all[all.findIndex(({ type }) => type === 'select') - 1];
+    const top = all[all.findIndex(({ type }) => type === 'revealed') - 1];
     assert.ok(top?.type === 'top' && top.row !== undefined, JSON.stringify(top));
     assert.ok(top.row.line > 3970 && top.row.line < 4000, `the top is line ${top.row.line}`);
   });

@@ -18,6 +18,11 @@ export function rowRefOf(version: number, line: number, content: TableLine | und
   return { version, line, id: isFold ? foldPrefix + content.id : content.id };
 }
 
+/** The id of the fold that has an event, or of the event's own line if it is in none. */
+export function withFoldPrefix(id: string): string {
+  return foldPrefix + withoutFoldPrefix(id);
+}
+
 /** The id of the event in a row's id. */
 export function withoutFoldPrefix(id: string): string {
   return id.startsWith(foldPrefix) ? id.slice(foldPrefix.length) : id;

@@ -10,6 +10,7 @@ import { clusterUri, parseExplorerUri } from '../../addresses/explorerAddress';
 import { baseName } from '../../addresses/tabName';
 import { isClientDocument } from '../../editor/clientDocument';
 import { findEventPiece } from '../../editor/reading/documentPieces';
+import { isCursorUnmoved } from '../../editor/selectedEvents';
 import { clientLanguage, isAudit, mayHoldEvents } from '../../platform/languageIds';
 import { activeExplorerUri } from '../../explorer/editorTabs';
 import type { TabRequest } from '../../explorer/tabRequest';
@@ -100,7 +101,7 @@ async function findCursorEventId(
   if (editor === undefined || !isSame(chosen, editor.document.uri)) return undefined;
   const { document, selection } = editor;
   const { line } = selection.active;
-  if (isClientDocument(document)) return line === 0 ? undefined : clientId(line + 1);
+  if (isClientDocument(document)) return isCursorUnmoved(editor) ? undefined : clientId(line + 1);
   const piece = mayHoldEvents(document) ? findEventPiece(document, selection.active) : undefined;
   const found = piece && findFieldAt(piece.text, piece.start);
   return found && eventIdOfRow(AuditLog.of(found.eventText).table, 0);

@@ -115,10 +115,13 @@ export class EventsView implements PageView<EventsMessage> {
       case 'lines':
         this.table.add(message.version, message.first, message.lines);
         break;
-      case 'details':
-        this.details.show(message.details);
-        this.host.saveState({ isDetailsClosed: message.details === undefined });
+      case 'details': {
+        const { details, selected } = message;
+        this.details.show(details);
+        this.host.saveState({ isDetailsClosed: details === undefined });
+        if (selected !== undefined) this.host.saveState({ selected });
         break;
+      }
       case 'hover':
         this.details.hover.show(message);
         break;
@@ -129,7 +132,7 @@ export class EventsView implements PageView<EventsMessage> {
         this.table.moveSelection(message.version, message);
         break;
       case 'reveal':
-        this.table.reveal(message.version, message.line);
+        this.table.reveal(message.version, message.line, message.id);
     }
   }
 
