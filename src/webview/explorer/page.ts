@@ -373,7 +373,7 @@ class Page {
     const link = trail.at(-1);
     if (link === undefined) return;
     this.setState({ trail: trail.slice(0, -1) });
-    this.sendSearch(link.from, { isBack: true });
+    this.sendSearch(link.from, link.view === 'events' ? { isBack: true } : {});
     this.choose(link.view);
     this.focusView();
   }

@@ -19,6 +19,7 @@ import {
   writeAndOpen,
   writeWorkspaceFile,
 } from '../openDocuments';
+import { isStartCheck } from './startChecks';
 
 const connection = 'pages';
 const logGroup = '/aws/cloudhsm/cluster-pages';
@@ -143,7 +144,8 @@ describe('pages of older events in a raw stream', () => {
     vscode.commands.executeCommand('cloudhsm.openOlderEvents', uri);
 
   function countPageRequests(): number {
-    return endpoint.requests.filter(({ operation }) => operation === 'GetLogEvents').length;
+    return endpoint.requests.filter((one) => one.operation === 'GetLogEvents' && !isStartCheck(one))
+      .length;
   }
 
   it('are not queued: a press is dropped while one for the same stream runs', async () => {
@@ -183,8 +185,13 @@ describe('pages of older events in a raw stream', () => {
     );
     assert.equal(document.lineCount, lineCount);
 
+    // The tab must not learn that this page is the last, or the next press would have nothing to ask about.
+    const startCheck = { operation: 'GetLogEvents', after: 1, next: 1 };
+    endpoint.faults.add({ kind: 'accessDenied' }, startCheck);
+    const before = endpoint.requests.length;
     await openOlderIn(document);
     await until('the older page is here', () => document.lineCount > lineCount);
+    await until('the start is asked for', () => endpoint.requests.slice(before).some(isStartCheck));
     const beforeLast = countPageRequests();
     await openOlderIn(document);
     assert.deepEqual([questions, countPageRequests()], [3, beforeLast + 1]);

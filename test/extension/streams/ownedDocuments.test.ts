@@ -16,6 +16,7 @@ import {
   until,
   writeWorkspaceFile,
 } from '../openDocuments';
+import { isStartCheck } from './startChecks';
 import { shownEvents } from '../storedStreams';
 
 const connection = 'owned';
@@ -231,10 +232,11 @@ describe('the fetched events of a text tab', () => {
       });
       const wanted = 2 * pageSize + 2;
       stubPrompt('showInputBox', () => String(entries[wanted]!.timestamp));
-      const before = countReads();
+      const countPages = () => countReads() - endpoint.requests.filter(isStartCheck).length;
+      const before = countPages();
       await run('cloudhsm.goToTime');
       counting.dispose();
-      assert.deepEqual([countReads() - before, changes], [3, 1]);
+      assert.deepEqual([countPages() - before, changes], [3, 1]);
       const { line } = editor.selection.active;
       const atCursor = document.getText(
         new vscode.Range(line, 0, line + (kind === 'raw' ? 2 : 1), 0),

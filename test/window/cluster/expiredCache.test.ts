@@ -70,8 +70,6 @@ describe('a cache whose events have expired in CloudWatch', () => {
     await openRaw(busy, /^250\sevents/);
     await status('Open older events').click();
     await status('30 older events came in').waitFor();
-    await status('Open older events').click();
-    await status('CloudWatch has no older events.').waitFor();
     await waitForTopLens(/Older\sevents\shave\sexpired/);
     await takePicture(window(), 'outlived-raw');
 

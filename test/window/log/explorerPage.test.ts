@@ -410,7 +410,7 @@ describe("the explorer's page in a browser of its own", () => {
     await page.getByRole('treegrid').focus();
     await page.keyboard.press('ArrowDown');
     const kept = await page.evaluate(() => (globalThis as unknown as { kept: PageState }).kept);
-    assert.deepEqual([kept.search, kept.selected], ['is:failed', '03:14:13 payments_app']);
+    assert.deepEqual([kept.search, kept.selected], ['is:failed', firstRow.id]);
   });
 
   it('lets the details be resized by mouse or keyboard and closed, and remembers that', async () => {
