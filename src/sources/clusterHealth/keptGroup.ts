@@ -2,12 +2,14 @@ import * as l10n from '@vscode/l10n';
 import { formatUtc } from '../../log/time/moments';
 import { type MsRange, msToUsecs } from '../../log/time/units';
 import { accountOf, logGroupArnOf } from '../model/arn';
-import { intersectRanges, mergeRanges } from '../model/timeRange';
+import { mergeRanges } from '../model/timeRange';
 import {
   type CallPart,
   callParts,
   type CallResult,
   type Calls,
+  hasFailed,
+  settleCoverage,
   type LookedUpCall,
   uniteCalls,
 } from './callResult';
@@ -18,7 +20,7 @@ type KeptParts = {
   -readonly [Name in 'settings' | 'streams' | CallPart]?: {
     readonly value: NonNullable<GroupSafety[Name]>['value'];
     readonly answeredAtMs?: number | undefined;
-    /** For calls: the times that look-ups have covered, up to when they were made. */
+    /** For calls: the times that look-ups have covered for good. */
     readonly covered?: readonly MsRange[];
   };
 };
@@ -86,15 +88,11 @@ export class KeptGroup {
     const kept = {
       value,
       answeredAtMs: calls.hasTrailFailed ? earlier?.answeredAtMs : readAtMs,
-      covered: covered.flatMap((range) => intersectRanges(range, { from: 0, to: readAtMs }) ?? []),
+      covered: settleCoverage(covered, readAtMs),
     };
     this.parts[name] = kept;
     return { ...(calls.hasTrailFailed ? withKept(calls, kept) : calls), value, covered };
   }
-}
-
-function hasFailed({ hasTrailFailed, isOutage }: Calls): boolean {
-  return hasTrailFailed === true || isOutage === true;
 }
 
 /** Replaces the parts of a slow reading with those that a later one has already read. No call is lost. */

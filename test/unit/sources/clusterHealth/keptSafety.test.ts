@@ -177,13 +177,13 @@ describe('what was read of a log group, when a later reading fails', () => {
     assert.deepEqual([safety.deletions.value.length, warningOf(safety)], [2, '']);
   });
 
-  it('has covered the time up to the last good reading, and no later one', async () => {
+  it('has covered the time up to 15 minutes before the last good reading', async () => {
     const readAtMs = nowMs;
     failing = /trail/;
     for (let hour = 0; hour < 2; hour++) {
       nowMs += hourMs;
       const { covered } = (await read()).deletions;
-      assert.deepEqual(covered, [{ from: readAtMs - 90 * 24 * hourMs, to: readAtMs }]);
+      assert.deepEqual(covered, [{ from: readAtMs - 90 * 24 * hourMs, to: readAtMs - hourMs / 4 }]);
     }
   });
 
