@@ -58,6 +58,14 @@ export const retentionSet = (day: number, retentionInDays: number): TrailRecord 
     ? logCall(day, 'DeleteRetentionPolicy')
     : logCall(day, 'PutRetentionPolicy', { retentionInDays });
 
+/** @param days undefined to delete the policy */
+export function policyCall(day: number, days?: number, policyName = 'central'): TrailRecord {
+  const policy = { policyName, policyType: 'RETENTION_POLICY' };
+  if (days === undefined) return trailRecord(day, 'logs:DeleteAccountPolicy', policy);
+  const policyDocument = JSON.stringify({ retentionInDays: days });
+  return trailRecord(day, 'logs:PutAccountPolicy', { ...policy, policyDocument });
+}
+
 export function hsmCall(day: number, name: string, letter: string, more = {}): TrailRecord {
   const ids = { clusterId, hsmId: `hsm-${letter.repeat(11)}` };
   return trailRecord(day, `cloudhsm:${name}`, ids, { responseElements: { hsm: ids }, ...more });
@@ -77,6 +85,7 @@ export function savedTrail(first: number, last: number, awsRegion = 'eu-west-1')
 export class AuditedGroup {
   readonly calls: TrailRecord[];
   retentionDays: number | undefined;
+  retentionPolicy: string | undefined;
   /** The days from which, and before which, the audit has the events of each HSM. */
   readonly logged: Record<string, readonly [from: number, to: number]> = {
     a: [-5, 97],
@@ -151,10 +160,11 @@ export class AuditedGroup {
       facts: () => this.answer('facts', { hsms: [] }),
       trail: (options: TrailOptions) => this.listPages(dayToMs(day), options),
     };
+    const { retentionDays, retentionPolicy } = this;
     const stream = { name: 'hsm-aaaaaaaaaaa', arn: `${groupArn}:log-stream:hsm-aaaaaaaaaaa` };
     return {
       health: () => Promise.resolve(health),
-      settings: () => Promise.resolve({ retentionDays: this.retentionDays }),
+      settings: () => Promise.resolve({ retentionDays, retentionPolicy }),
       async *streams() {
         yield await Promise.resolve({ items: [{ ...stream, lastEventTime: dayToMs(day) }] });
       },

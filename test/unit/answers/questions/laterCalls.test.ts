@@ -9,6 +9,7 @@ import {
   hsmCall,
   logCall,
   march,
+  policyCall,
   quarter,
   retentionSet,
   streamDeleted,
@@ -170,6 +171,50 @@ describe('a retention that was set after the audited period', () => {
     const lingering = new AuditedGroup(longer, retentionSet(96, 14));
     lingering.retentionDays = 14;
     assert.deepEqual(await auditMarch(lingering), []);
+  });
+
+  it('goes on being a cut after a raise that stays below the earlier period', async () => {
+    const calls = [retentionSet(20, 400), retentionSet(92, 60), retentionSet(92.1, 90)];
+    const group = new AuditedGroup(...calls).expireBefore(70);
+    group.retentionDays = 90;
+    const safety = { ...(await group.lookUp(100)), readAtMs: dayToMs(160) };
+    assert.deepEqual(listLaterCalls(await group.audit({ ...march, safety })), [
+      ...incident,
+      'named 92.1',
+    ]);
+  });
+
+  describe('by an account policy', () => {
+    function audit(days: number, policy: string | undefined, ...calls: AuditedGroup['calls']) {
+      const group = withRetention(days, new AuditedGroup(...calls));
+      group.retentionPolicy = policy;
+      return group.audit(quarter).then(listLaterCalls);
+    }
+
+    it('is an incident if it shortens the log group’s own period, or that of another policy', async () => {
+      for (const earlier of [retentionSet(20, 400), policyCall(20, 400, 'older')])
+        assert.deepEqual(await audit(30, 'central', earlier, policyCall(92, 30)), incident);
+    });
+
+    it('is an incident if its deletion lets a shorter period apply', async () => {
+      const calls = [policyCall(20, 400), retentionSet(91, 30), policyCall(92)];
+      assert.deepEqual(await audit(30, undefined, ...calls), incident);
+    });
+
+    it('is none if it raises the period, even after an earlier policy was deleted', async () => {
+      const calls = [retentionSet(10, 30), policyCall(20, 400), policyCall(21), policyCall(92, 90)];
+      assert.deepEqual(await audit(90, 'central', ...calls), ['named 92']);
+    });
+
+    it('hides no cut if it does not apply to the log group', async () => {
+      const calls = [policyCall(10, 400), retentionSet(20, 400), retentionSet(92, 30)];
+      assert.deepEqual(await audit(30, undefined, ...calls), incident);
+    });
+
+    it('overrides a call on the log group’s own period, which then removes nothing', async () => {
+      for (const earlier of [[], [policyCall(20, 90)]])
+        assert.deepEqual(await audit(90, 'central', ...earlier, retentionSet(92, 30)), []);
+    });
   });
 
   it('does not reach further in files than their last event allows', () => {
