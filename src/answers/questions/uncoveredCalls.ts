@@ -10,7 +10,7 @@ import { joinSentences } from '../../cluster/phrases';
 import { UnreadTimes } from '../../cluster/unreadTimes';
 import type { LookUpCoverage } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
-import type { UsecsRange } from '../../log/time/units';
+import { msToUsecs, type UsecsRange } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { coverageOf } from './lookedUpCalls';
 import { listUntestedParts } from './trailFailure';
@@ -32,16 +32,19 @@ export function findUncoveredCalls(
     const calls = safety[part];
     if (calls === undefined) return [];
     const lookUp = coverageOf(calls, safety);
-    const times = findUncoveredTimes(facts, lookUp);
-    return times.length === 0 ? [] : { lookUp, times };
+    const own = findUncoveredTimes(facts, lookUp);
+    return own.length === 0 ? [] : { lookUp, times: own };
   });
   if (shortfalls.length === 0) return undefined;
-  const { ranges } = new UnreadTimes(shortfalls.flatMap(({ times }) => times));
+  const { ranges } = new UnreadTimes(shortfalls.flatMap((one) => one.times));
   const reason = joinSentences(
     describeCause(shortfalls, safety),
     describeWayOn(shortfalls, verdict, safety),
   );
-  return { times: ranges, reason };
+  // The period may not have ended yet, so the days after the last reading are not named.
+  const readAtUsecs = msToUsecs(safety.readAtMs);
+  const times = ranges.map((one) => (one.to > readAtUsecs ? { ...one, to: Infinity } : one));
+  return { times, reason };
 }
 
 function describeCause(

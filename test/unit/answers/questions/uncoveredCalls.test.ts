@@ -71,6 +71,8 @@ describe('the days for which CloudTrail was not read', () => {
     };
     assert.deepEqual(uncoveredDays(await audit(savedTrail(-1, 9))), []);
     assert.deepEqual(uncoveredDays(await audit(savedTrail(-9, 3))), [[3, 7]]);
+    const mixed = [savedTrail(-1, 95, 'us-east-1'), savedTrail(-9, 3)].join('\n');
+    assert.deepEqual(uncoveredDays(await audit(mixed)), [[3, 7]]);
     const elsewhere = await audit(savedTrail(-1, 95, 'us-east-1'));
     assert.deepEqual([uncoveredDays(elsewhere), isTested(elsewhere)], [[[0, 7]], false]);
     assert.match(elsewhere.uncoveredCalls!.reason, /files that were given lack it too/);
@@ -149,6 +151,12 @@ describe('the days for which CloudTrail was not read', () => {
       const verdict = await group.audit(quarter, false);
       assert.deepEqual([uncoveredDays(verdict), hasCall(verdict)], [[[39.99, 90]], true]);
       assert.match(verdict.uncoveredCalls!.reason, /not asked\. Audit again with CloudTrail/);
+    });
+
+    it('have no last day in a period that has not ended', async () => {
+      await group.lookUp(95);
+      const verdict = await group.audit({ from: quarter.to, to: quarter.to * 2 }, false);
+      assert.deepEqual(uncoveredDays(verdict), [[94.99, Infinity]]);
     });
 
     it('need not reach the present for deletions, once the cache had the period’s events', async () => {
