@@ -10,8 +10,9 @@ import { joinSentences } from '../../cluster/phrases';
 import { UnreadTimes } from '../../cluster/unreadTimes';
 import type { LookUpCoverage } from '../../log/listings/listing';
 import { printable } from '../../log/text/printable';
-import { msToUsecs, type UsecsRange } from '../../log/time/units';
+import { dayUsecs, msToUsecs, type UsecsRange } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
+import { trailDays } from '../../sources/model/healthSource';
 import { coverageOf } from './lookedUpCalls';
 import { listUntestedParts } from './trailFailure';
 
@@ -72,21 +73,29 @@ function describeCause(
 function describeWayOn(
   shortfalls: readonly Shortfall[],
   { facts }: Verdict,
-  { cache, historyFromMs, isTrailSkipped }: GroupSafety,
+  { cache, historyFromMs, readAtMs, isTrailSkipped }: GroupSafety,
 ): string | undefined {
+  const recentUsecs = msToUsecs(readAtMs) - trailDays * dayUsecs;
+  const isRecent = shortfalls.some(({ times }) => times.some(({ to }) => to > recentUsecs));
   if (isTrailSkipped === true)
-    return l10n.t('Audit again with CloudTrail, and add a trail’s files for any older days.');
+    return isRecent
+      ? l10n.t('Audit again with CloudTrail, and add a trail’s files for any older days.')
+      : l10n.t('A trail’s files can cover that time, but only in an audit that asks CloudTrail.');
   if (shortfalls.some(({ lookUp }) => isBlocked(lookUp))) return undefined;
   const listings = facts.record.names.calls?.sources.map(({ calls }) => calls) ?? [];
   const files = listings.filter(({ lookUp }) => lookUp === undefined);
   const advice =
     files.length === 0
       ? l10n.t('Add a trail’s files for that time.')
-      : l10n.t('The trail’s files that were given lack it too: add those of that time and region.');
+      : l10n.t(
+          'The trail’s files that were given lack it too: add those of that time, account and region.',
+        );
   return joinSentences(
     files.find(({ unread }) => unread !== undefined)?.unread ?? advice,
     historyFromMs === undefined &&
+      isRecent &&
       l10n.t('For the last 90 days, you can audit the log group itself.'),
-    cache === undefined && l10n.t('From now on, the nightly job can keep the calls in its cache.'),
+    cache === undefined &&
+      l10n.t('The nightly job keeps older calls, for audits that use its cache.'),
   );
 }

@@ -59,8 +59,8 @@ export const retentionSet = (day: number, retentionInDays: number): TrailRecord 
     : logCall(day, 'PutRetentionPolicy', { retentionInDays });
 
 /** @param days undefined to delete the policy */
-export function policyCall(day: number, days?: number, policyName = 'central'): TrailRecord {
-  const policy = { policyName, policyType: 'RETENTION_POLICY' };
+export function policyCall(day: number, days?: number, more = {}): TrailRecord {
+  const policy = { policyName: 'central', policyType: 'RETENTION_POLICY', ...more };
   if (days === undefined) return trailRecord(day, 'logs:DeleteAccountPolicy', policy);
   const policyDocument = JSON.stringify({ retentionInDays: days });
   return trailRecord(day, 'logs:PutAccountPolicy', { ...policy, policyDocument });
@@ -75,9 +75,9 @@ export const backupDeleted = (day: number, more = {}): TrailRecord =>
   trailRecord(day, 'cloudhsm:DeleteBackup', { backupId: 'backup-aaaaaaaaa22' }, more);
 
 /** A trail's file with a monitor's call on each of these days. */
-export function savedTrail(first: number, last: number, awsRegion = 'eu-west-1'): string {
+export function savedTrail(first: number, last: number, more = {}): string {
   const calls = Array.from({ length: last - first + 1 }, (_, at) =>
-    trailRecord(first + at, 'cloudhsm:DescribeClusters', {}, { awsRegion }),
+    trailRecord(first + at, 'cloudhsm:DescribeClusters', {}, more),
   );
   return JSON.stringify({ Records: calls });
 }

@@ -192,13 +192,37 @@ describe('a retention that was set after the audited period', () => {
     }
 
     it('is an incident if it shortens the log group’s own period, or that of another policy', async () => {
-      for (const earlier of [retentionSet(20, 400), policyCall(20, 400, 'older')])
+      for (const earlier of [retentionSet(20, 400), policyCall(20, 400, { policyName: 'older' })])
         assert.deepEqual(await audit(30, 'central', earlier, policyCall(92, 30)), incident);
     });
 
     it('is an incident if its deletion lets a shorter period apply', async () => {
-      const calls = [policyCall(20, 400), retentionSet(91, 30), policyCall(92)];
+      const calls = [policyCall(20, 400), retentionSet(30, 30), policyCall(92)];
       assert.deepEqual(await audit(30, undefined, ...calls), incident);
+    });
+
+    it('is an incident if it is deleted or narrowed for a while', async () => {
+      const selectionCriteria = 'LogGroupNamePrefix IN ["/aws/lambda"]';
+      for (const cut of [policyCall(92), policyCall(92, 400, { selectionCriteria })]) {
+        const group = new AuditedGroup(policyCall(20, 400), cut, policyCall(96, 400));
+        Object.assign(group, { retentionDays: 400, retentionPolicy: 'central' });
+        assert.deepEqual(await auditMarch(group.expireBefore(82)), incident);
+      }
+    });
+
+    it('neither hides a cut nor is one, if a policy that nothing ties to the log group is deleted', async () => {
+      const unrelated = policyCall(96.5, undefined, { policyName: 'lambda' });
+      const cut = new AuditedGroup(retentionSet(92, 14), retentionSet(96, Infinity), unrelated);
+      assert.deepEqual(await auditMarch(cut.expireBefore(82)), incident);
+      const honest = withReadings(withRetention(90, new AuditedGroup(unrelated)), [80, 90]);
+      assert.deepEqual(listLaterCalls(await honest.audit(quarter)), ['named 96.5']);
+    });
+
+    it('keeps the level of its deletion when the retention changes later', async () => {
+      const group = withReadings(new AuditedGroup(policyCall(20)), [21, 400]);
+      group.retentionDays = 180;
+      const { findings } = await group.audit({});
+      assert.equal(findings.find(({ rule }) => rule.id === 'retention-changed')?.level, 'low');
     });
 
     it('is none if it raises the period, even after an earlier policy was deleted', async () => {

@@ -62,7 +62,7 @@ describe('the days for which CloudTrail was not read', () => {
     }
   });
 
-  it('are covered by a trail’s files, but not by those of another region', async () => {
+  it('are covered by a trail’s files, but not by those of another account or region', async () => {
     const group = new AuditedGroup();
     const audit = async (file: string) => {
       group.files = { file };
@@ -71,9 +71,12 @@ describe('the days for which CloudTrail was not read', () => {
     };
     assert.deepEqual(uncoveredDays(await audit(savedTrail(-1, 9))), []);
     assert.deepEqual(uncoveredDays(await audit(savedTrail(-9, 3))), [[3, 7]]);
-    const mixed = [savedTrail(-1, 95, 'us-east-1'), savedTrail(-9, 3)].join('\n');
+    const mixed = [savedTrail(-1, 95, { awsRegion: 'us-east-1' }), savedTrail(-9, 3)].join('\n');
     assert.deepEqual(uncoveredDays(await audit(mixed)), [[3, 7]]);
-    const elsewhere = await audit(savedTrail(-1, 95, 'us-east-1'));
+    const ofAccount = (recipientAccountId: string) => savedTrail(-1, 9, { recipientAccountId });
+    assert.deepEqual(uncoveredDays(await audit(ofAccount('111122223333'))), []);
+    assert.deepEqual(uncoveredDays(await audit(ofAccount('444455556666'))), [[0, 7]]);
+    const elsewhere = await audit(savedTrail(-1, 95, { awsRegion: 'us-east-1' }));
     assert.deepEqual([uncoveredDays(elsewhere), isTested(elsewhere)], [[[0, 7]], false]);
     assert.match(elsewhere.uncoveredCalls!.reason, /files that were given lack it too/);
   });
@@ -82,7 +85,7 @@ describe('the days for which CloudTrail was not read', () => {
     const group = new AuditedGroup();
     const own = JSON.stringify({ Records: [hsmCall(-5, 'CreateHsm', 'a')] });
     const audit = (region: string) => {
-      group.files = { own, file: savedTrail(-1, 95, region) };
+      group.files = { own, file: savedTrail(-1, 95, { awsRegion: region }) };
       return isTested(group.auditEvents(quarter));
     };
     assert.deepEqual([audit('eu-west-1'), audit('us-east-1')], [true, false]);
@@ -151,6 +154,12 @@ describe('the days for which CloudTrail was not read', () => {
       const verdict = await group.audit(quarter, false);
       assert.deepEqual([uncoveredDays(verdict), hasCall(verdict)], [[[39.99, 90]], true]);
       assert.match(verdict.uncoveredCalls!.reason, /not asked\. Audit again with CloudTrail/);
+    });
+
+    it('get no advice to ask CloudTrail if it no longer has them', async () => {
+      await group.lookUp(96);
+      const { uncoveredCalls } = await group.audit(quarter, false);
+      assert.match(uncoveredCalls!.reason, /not asked\. A trail’s files can cover that time/);
     });
 
     it('have no last day in a period that has not ended', async () => {
