@@ -11,6 +11,8 @@ export interface TabRequest {
   readonly event?: string | undefined;
   /** Whether to fetch the event if it is older than what the search reads, and to say if it is gone. */
   readonly isLinked?: boolean;
+  /** Selects the first event at or after this time, once the search has read it. */
+  readonly timeUsecs?: number;
   readonly live?: LiveMode;
   readonly readAction?: ReadAction;
   readonly focus?: PageCommand;

@@ -62,12 +62,22 @@ describe('the table of a tab', () => {
   it('begins a new search collapsed, also when restored, and returns to the event', () => {
     const { table, show, idAt } = openTable();
     table.select(idAt(50));
-    table.leaveSelection();
+    table.changeSearch('', 'bob');
     const { isOpen, saved } = show('bob');
     assert.deepEqual([isOpen, restore({ selected: saved }).isOpen], [false, false]);
     table.returnToSelection();
     const { detailed, revealed } = show('failed');
     assert.deepEqual([detailed, revealed], [idAt(50), idAt(50)]);
+  });
+
+  it('stays collapsed when a letter of a new search is deleted, but not when that search is removed', () => {
+    const { table, show, idAt } = openTable();
+    table.select(idAt(50));
+    table.changeSearch('', 'bobb');
+    table.changeSearch('bobb', 'bob');
+    assert.equal(show('bob').isOpen, false);
+    table.changeSearch('bob', '');
+    assert.equal(show().detailed, idAt(50));
   });
 
   it('scrolls to a restored selection only if that was in sight, and leaves closed details closed', () => {

@@ -91,6 +91,19 @@ describe('a cluster of which the explorer has read only the last days', () => {
     await takePicture(window(), 'unread-surroundings');
   });
 
+  it('goes to the event at a time that has not been read', async () => {
+    const events = [...forgottenDeletion(0).values()].flat();
+    const deletion = events.find(({ message }) => message.includes('CN_TOMBSTONE_OBJECT'))!;
+    await openCluster();
+    await window().runCommand('CloudHSM: Go to Event by Time…');
+    const prompt = window().page.locator('.quick-input-widget', { hasText: 'Go to Event by Time' });
+    await prompt.locator('input[type=text]').fill(new Date(deletion.timestamp).toISOString());
+    await prompt.getByText('not read yet').waitFor();
+    await window().page.keyboard.press('Enter');
+    await explorer.waitForSelection('Deleted key');
+    await explorer.page.locator('.details', { hasText: 'Deleted key' }).waitFor();
+  });
+
   it('is on an event of the unread time again after a reload', async () => {
     await findKey();
     await explorer.row('Deleted key').locator('.time').click();

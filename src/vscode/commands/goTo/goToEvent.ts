@@ -218,6 +218,8 @@ export const goToTime: CommandFactory = (context) => async () => {
   else
     tab?.request({
       search: withTime(tab.typedText, searchOfTime({ from: typed, to: typed + 10 * minuteUsecs })),
+      timeUsecs: typed,
+      view: 'events',
     });
 };
 
