@@ -75,7 +75,8 @@ describe('the table of a tab', () => {
     table.select(idAt(50));
     table.changeSearch('', 'bobb');
     table.changeSearch('bobb', 'bob');
-    assert.equal(show('bob').isOpen, false);
+    const { isOpen, detailed } = show('bob');
+    assert.deepEqual([isOpen, detailed], [false, undefined]);
     table.changeSearch('bob', '');
     assert.equal(show().detailed, idAt(50));
   });

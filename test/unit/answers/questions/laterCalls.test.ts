@@ -218,6 +218,18 @@ describe('a retention that was set after the audited period', () => {
       assert.deepEqual(listLaterCalls(await honest.audit(quarter)), ['named 96.5']);
     });
 
+    it('takes no blame for a cut that follows the deletion of an unrelated one', async () => {
+      const calls = [policyCall(91, undefined, { policyName: 'lambda' }), retentionSet(92, 30)];
+      const group = withReadings(withRetention(30, new AuditedGroup(...calls)), [80, 400]);
+      assert.deepEqual(await auditMarch(group), incident);
+    });
+
+    it('is none if it gives way to a longer period of the log group a minute later', async () => {
+      const group = new AuditedGroup(policyCall(20, 30), policyCall(92), retentionSet(92.001, 400));
+      group.retentionDays = 400;
+      assert.deepEqual(await auditMarch(group.expireBefore(62)), []);
+    });
+
     it('keeps the level of its deletion when the retention changes later', async () => {
       const group = withReadings(new AuditedGroup(policyCall(20)), [21, 400]);
       group.retentionDays = 180;
