@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { LogInput } from '../../../../src/answers/input/namedLog';
 import { callRules } from '../../../../src/cluster/findings/detect/calls/callRules';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { CallArchive } from '../../../../src/sources/archive/callArchive';
@@ -160,6 +161,17 @@ describe('the days for which CloudTrail was not read', () => {
       await group.lookUp(96);
       const { uncoveredCalls } = await group.audit(quarter, false);
       assert.match(uncoveredCalls!.reason, /not asked\. A trail’s files can cover that time/);
+    });
+
+    it('are those that a trail’s file lacks, in the folder of a cache without look-ups', async () => {
+      await archive.addReading({ atMs: dayToMs(97) });
+      const history = await archive.read();
+      const cachedGroup = { logGroup: groupArn, filledUntilMs: dayToMs(97), history };
+      const input = { cachedGroup, faults: [], caveats: [], unread: [] } as unknown as LogInput;
+      group.files = { file: savedTrail(50, 95) };
+      const { notTested } = group.auditEvents(quarter, { input });
+      const { reason } = notTested.find(({ rule }) => rule.id === 'backup-deleted')!;
+      assert.match(reason, /no call of CloudHSM from 2026-01-01 to 2026-02-/);
     });
 
     it('have no last day in a period that has not ended', async () => {
