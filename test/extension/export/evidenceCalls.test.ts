@@ -63,7 +63,7 @@ describe('the evidence of a cluster with calls in CloudTrail', () => {
     );
     const folder = (await readdir(parent)).find((name) => name.startsWith('cloudhsm-evidence-'))!;
     const read = (name: string) => readFile(path.join(parent, folder, name), 'utf8');
-    assert.match(questions.join(), /The calls in CloudTrail that the report rests on/);
+    assert.match(questions.join(), /The calls that were looked up in CloudTrail/);
     const calls = await read('report-calls.json');
     assert.deepEqual(calls.match(/call-\d|janes-laptop/g), ['call-0']);
     assert.match(await read('SHA256SUMS'), / report-calls\.json$/m);

@@ -112,14 +112,13 @@ describe('the calls in evidence @slow', () => {
   ];
   const period = ['--since', '2026-03-03', '--until', '2026-03-05'];
 
-  for (const [origin, isLookedUp, isSaved] of [
-    ['look-ups', true, false],
-    ['a saved file', false, true],
-    ['both', true, true],
+  for (const [origin, isSaved] of [
+    ['look-ups', false],
+    ['look-ups beside a saved file', true],
   ] as const) {
     it(`are those of this cluster that the report rests on, each once, from ${origin}`, async () => {
       const all = [...unwanted, ...wanted];
-      if (isLookedUp) trail.push(...all);
+      trail.push(...all);
       await exportEvidence(logGroup, ...(isSaved ? [saveTrail(all)] : []), ...period);
       assert.deepEqual(
         listIds(),
@@ -143,9 +142,23 @@ describe('the calls in evidence @slow', () => {
     }
   });
 
+  it('leave out those that only a saved file has, which the README says', async () => {
+    await exportEvidence(logGroup, saveTrail(wanted), ...period);
+    assert.ok(!readdirSync(folder).includes(fileName));
+    assert.match(read('README.txt'), /Saved files of CloudTrail.* are not copied/);
+  });
+
   it('include those of AWS KMS, which name keys', async () => {
+    group.streams.set(
+      hsms[0],
+      group.streams
+        .get(hsms[0])!
+        .map((event) => ({ ...event, message: event.message.replace('signer', 'kmsuser') })),
+    );
+    group.goTo(9);
     const created = kmsCall('CreateKey', 1, Date.UTC(2026, 2, 8), cluster);
-    await exportEvidence(logGroup, saveTrail([created]), ...period);
+    trail.push(created, kmsCall('CreateKey', 2, Date.UTC(2026, 2, 3), otherCluster));
+    await exportEvidence(logGroup, ...period);
     assert.deepEqual(listIds(), [created.eventID]);
   });
 

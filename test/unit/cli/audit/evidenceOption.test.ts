@@ -185,7 +185,7 @@ describe('audit --evidence @slow', () => {
       assert.match(read('README.txt'), /retention at the time of the export: 10 days/);
       assert.match(
         read('README.txt'),
-        /CloudTrail’s own files, the lists .* rules file are not copied/,
+        /Saved files of CloudTrail, the lists .* rules file are not copied/,
       );
       group.retentionDays = 365;
       group.goTo(25, 13);
