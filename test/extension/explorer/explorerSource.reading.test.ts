@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import type { LoadedLogs } from '../../../src/answers/loaders/logLoader';
 import { dayMs, hourMs } from '../../../src/log/time/units';
 import { systemClock } from '../../../src/sources/clock';
+import { KeptSafety } from '../../../src/sources/clusterHealth/keptSafety';
 import { RangeReader } from '../../../src/sources/fetch/rangeReader';
 import type { LogSource } from '../../../src/sources/model/logSource';
 import { parseExplorerUri } from '../../../src/vscode/addresses/explorerAddress';
@@ -51,6 +52,7 @@ describe('a cluster’s tab that has not yet shown all that was read', () => {
         reader.openGroup({ source, cluster: stream.cluster, alias: ({ name }) => [name] }),
       listings: { of: () => [], onDidChange: never },
       retries: new ConnectionRetries(),
+      keptSafety: new KeptSafety(),
       globalState: { get: () => ({}), update: () => Promise.resolve() },
       logError: assert.ifError,
     };

@@ -7,6 +7,7 @@ import { indexClientLog } from '../../../src/log/client/indexing/clientIndex';
 import { atOnce } from '../../../src/log/collections/slices';
 import { parseSearch } from '../../../src/log/search/parseSearch';
 import { clockOfNow } from '../../../src/log/search/searchTimes';
+import { KeptSafety } from '../../../src/sources/clusterHealth/keptSafety';
 import { exploredSources, parseExplorerUri } from '../../../src/vscode/addresses/explorerAddress';
 import {
   type ExplorerSourceHost,
@@ -66,6 +67,7 @@ function open(stored: Stored, connection: Values) {
     connections: { byName: () => connection, source: () => source, onDidChange: never },
     listings: { of: () => [], onDidChange: never },
     retries: new ConnectionRetries(),
+    keptSafety: new KeptSafety(),
     globalState: memento(stored.globalState),
     logError: assert.ifError,
   };
