@@ -273,7 +273,8 @@ describe('a log group whose events expire @slow', () => {
       await runCached('state');
       // The name of a stream's folder depends on the port of the endpoint.
       const root = path.join(folder.path, 'cloudhsm-logs-cache');
-      const streamFolder = path.join(root, fs.readdirSync(root)[0]!);
+      const [label] = fs.globSync('*/stream.json', { cwd: root });
+      const streamFolder = path.join(root, path.dirname(label!));
       fs.rmSync(streamFolder, { recursive: true });
       fs.cpSync(path.join(projectRoot, 'test/fixtures/released/cache'), streamFolder, {
         recursive: true,
