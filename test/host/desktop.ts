@@ -3,7 +3,6 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import * as path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { downloadAndUnzipVSCode } from '@vscode/test-electron';
 import { hermeticAws } from './hermeticAws';
 import { projectRoot, vscodeTestRoot } from './projectPaths';
 import type { VSCodeVersion } from './vscodeVersions';
@@ -36,18 +35,14 @@ export async function downloadDesktop(version: VSCodeVersion): Promise<string> {
   const timeout = sleep(downloadTimeoutMs, undefined, { ref: false }).then(() => {
     throw new Error(`the download took longer than ${downloadTimeoutMs / 60_000} minutes`);
   });
-  // If a download breaks off, @vscode/test-electron 2.5 tries again, but leaves the rejection of its
-  // checksum unhandled.
-  const report = (error: unknown): void => console.log(`The download broke off: ${String(error)}`);
-  process.on('unhandledRejection', report);
   try {
+    // It throws as it loads if npm's proxy is not an HTTP one.
+    const { downloadAndUnzipVSCode } = await import('@vscode/test-electron');
     const options = { version: version.release, cachePath: vscodeTestRoot, timeout: idleTimeoutMs };
     return await Promise.race([downloadAndUnzipVSCode(options), timeout]);
   } catch (cause) {
     const fact = `VS Code ${version.release} could not be downloaded (${String(cause)}).`;
     throw new Error(`${fact} Check the network and run this again.`, { cause });
-  } finally {
-    process.off('unhandledRejection', report);
   }
 }
 
