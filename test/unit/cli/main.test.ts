@@ -40,7 +40,8 @@ describe('the command as a process', () => {
     };
     const { status, stderr } = runOn('20.20.2');
     assert.match(stderr, /^cloudhsm-logs: Node\.js 26 or newer is needed, but .+ is 20\.20\.2\./);
-    assert.deepEqual([status, runOn('22.17.0').status], [2, 0]);
+    const others = ['22.16.0', '22.17.0', '24.3.0'].map((version) => runOn(version).status);
+    assert.deepEqual([status, ...others], [2, 2, 0, 0]);
   });
 
   it('reads a pipe if no file is named, but fails if that is empty @slow', async () => {
