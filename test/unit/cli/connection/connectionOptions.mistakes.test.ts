@@ -2,17 +2,31 @@ import assert from 'node:assert/strict';
 import type { Endpoint } from '../../../endpoint/server';
 import { useGroupEndpoint } from '../cloudwatch/groupEndpoint';
 
-describe('credentials with a line break @slow', () => {
+describe('malformed credentials in the environment @slow', () => {
   const { run } = useGroupEndpoint('/aws/cloudhsm/cluster-abcdefghijk', () => undefined);
 
+  function runWith(variable: string, value: string) {
+    const before = process.env[variable];
+    process.env[variable] = value;
+    return run(['streams']).finally(() => {
+      if (before === undefined) Reflect.deleteProperty(process.env, variable);
+      else process.env[variable] = before;
+    });
+  }
+
+  it('name AWS_CREDENTIAL_EXPIRATION if it is no time, and do not quote it', async () => {
+    for (const value of ['null', '1799500000']) {
+      const { code, stderr } = await runWith('AWS_CREDENTIAL_EXPIRATION', value);
+      assert.match(stderr, /AWS_CREDENTIAL_EXPIRATION is not a time/);
+      assert.deepEqual([code, stderr.includes(value)], [1, false]);
+    }
+    const { stderr } = await runWith('AWS_CREDENTIAL_EXPIRATION', '2999-01-01T00:00:00+00:00');
+    assert.doesNotMatch(stderr, /credential/i);
+  });
+
   for (const variable of ['AWS_ACCESS_KEY_ID', 'AWS_SESSION_TOKEN']) {
-    it(`are explained if it ends ${variable}`, async () => {
-      const before = process.env[variable];
-      process.env[variable] = 'MADEUP\r';
-      const { stderr } = await run(['streams']).finally(() => {
-        if (before === undefined) Reflect.deleteProperty(process.env, variable);
-        else process.env[variable] = before;
-      });
+    it(`are explained if a line break ends ${variable}`, async () => {
+      const { stderr } = await runWith(variable, 'MADEUP\r');
       assert.match(stderr, new RegExp(`line break .* in ${variable}\\.`));
       assert.doesNotMatch(stderr, /TypeError|MADEUP/);
     });
