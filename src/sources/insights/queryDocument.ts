@@ -169,11 +169,8 @@ function rangeAdvice(): string {
   );
 }
 
-/** The service's former maximum. Older documents use it to mean all rows. */
-const formerMaxRows = '10000';
-
 function limitOf(value: string): number | undefined {
-  if (value === '' || value === formerMaxRows) return maxQueryRows;
+  if (value === '') return maxQueryRows;
   if (!/^\d{1,9}$/.test(value)) return undefined;
   const limit = Number(value);
   return limit >= 1 && limit <= maxQueryRows ? limit : undefined;
