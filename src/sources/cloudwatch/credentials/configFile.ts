@@ -163,7 +163,7 @@ function noteRepetition(
   isUnderOneHeader: boolean,
 ) {
   if (!identitySetting.test(name)) {
-    // Earlier releases signed in with the later value, so this must not become an error.
+    // The SDK takes the later value too, and this setting names no identity. So a warning is enough.
     const sentence = '{0}: Using the later {1}, which is set twice. Remove one.';
     section.warnings.push(l10n.t(sentence, location, name));
   } else if (isUnderOneHeader || name === 'aws_access_key_id') {
