@@ -1,7 +1,6 @@
 import type { FrameLocator, Locator } from 'playwright-core';
-import { testEnvironment } from '../host/testEnvironment';
 import { waitMs } from '../host/timeouts';
-import { oldestVSCode } from '../host/vscodeVersions';
+import { oldestVSCode, vscodeUnderTest } from '../host/vscodeVersions';
 import { pollMs, type VSCodeWindow } from './vscodeWindow';
 
 /** Page object for the active explorer. */
@@ -90,7 +89,7 @@ export class ExplorerPage {
     await this.window().runCommand('Developer: Open URL');
     await this.window().enter(link);
     // The newest VS Code trusts a link that is typed into it.
-    if (process.env[testEnvironment.vscode] !== oldestVSCode.name) return;
+    if (vscodeUnderTest() !== oldestVSCode) return;
     const dialog = this.window().page.locator('.monaco-dialog-box');
     await dialog.getByRole('button', { name: 'Open', exact: true }).click();
   }

@@ -4,8 +4,7 @@ import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { readRules } from '../../../src/cluster/findings/rules/readRules';
 import { loginOf } from '../../extension/auditTexts';
 import { keyList, plainKey } from '../../fixtures/listings';
-import { testEnvironment } from '../../host/testEnvironment';
-import { oldestVSCode } from '../../host/vscodeVersions';
+import { oldestVSCode, vscodeUnderTest } from '../../host/vscodeVersions';
 import { generateSampleStreams } from '../../../generators/sample/story';
 import { assertAccessible } from '../accessibility';
 import { ExplorerPage } from '../explorerPage';
@@ -278,7 +277,7 @@ describe('the explorer in the window', () => {
       .fill(`${path.dirname(list)}/`);
     await offered.filter({ hasText: 'keys.json' }).click();
     // The newest VS Code only ticks the file, so that several can be chosen.
-    if (process.env[testEnvironment.vscode] !== oldestVSCode.name)
+    if (vscodeUnderTest() !== oldestVSCode)
       await window().page.getByRole('button', { name: 'Add', exact: true }).click();
     await page.getByText('Its time is assumed to be the end of the log').waitFor();
     await page.getByRole('grid', { name: 'Keys' }).press('End');
