@@ -1,7 +1,7 @@
 /** The events for a report or evidence. A cluster's newest ones are fetched first. */
-import { once } from 'node:events';
 import * as vscode from 'vscode';
 import { HumanError } from '../../../sources/humanError';
+import { raceAbort } from '../../../sources/raceAbort';
 import { parseExplorerUri } from '../../addresses/explorerAddress';
 import type { SourceLog } from '../../decodedText/sourceLogs';
 import { withCancellableProgress } from '../../ui/progress';
@@ -39,9 +39,7 @@ export function loadCluster(
     };
     const held = await (await explorers()).hold(request);
     try {
-      signal.throwIfAborted();
-      const logs = await Promise.race([held.logs(), once(signal, 'abort').then(() => [])]);
-      signal.throwIfAborted();
+      const logs = await raceAbort(held.logs(), signal);
       return logs.map((log) => log.contiguousPart?.() ?? log);
     } finally {
       held.dispose();
@@ -50,7 +48,7 @@ export function loadCluster(
 }
 
 /** Rethrows an error with its remedy, and adds that there is no file. A failed fetch alone does not imply that. */
-export function sayNothingWritten(error: unknown): never {
+function sayNothingWritten(error: unknown): never {
   if (!(error instanceof HumanError)) throw error;
   const message = vscode.l10n.t('Nothing was written. {0}', error.message);
   throw new HumanError(message, error.remedy, error);
