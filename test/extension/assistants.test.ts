@@ -12,11 +12,14 @@ import {
   registerServers,
   type ServerLaunch,
 } from '../../src/vscode/assistants/serverProvider';
+import { createCertificate } from '../endpoint/certificate';
+import { startProxy } from '../endpoint/proxy';
 import { Assistant } from '../fixtures/assistant';
 import { hermeticAws } from '../host/hermeticAws';
+import { skip } from '../host/skips';
 import { stubPrompt, restorePrompts } from './answers';
 import { auditText } from './auditTexts';
-import { activateExtension, writeWorkspaceFile } from './openDocuments';
+import { activateExtension, resetSettings, setSetting, writeWorkspaceFile } from './openDocuments';
 import { sampleConnection, useSampleEndpoint } from './sampleEndpoint';
 import { createMemento } from './tree/treeRows';
 
@@ -64,7 +67,8 @@ describe('logs that are shared with assistants', () => {
     assert.match(JSON.stringify(ofCluster?.untrusted.incidents), /"critical"/);
   });
 
-  it('are served with the accounts that are linked to their connection', async () => {
+  /** Assistants without a rules file, whose connections all have these settings. */
+  async function createAssistants(settings: { endpoint: string } | { linkedAccounts: true }) {
     const { extensionUri } = await activateExtension();
     const host = {
       extensionUri,
@@ -72,11 +76,43 @@ describe('logs that are shared with assistants', () => {
       globalState: createMemento(),
       onSharingChanged: () => changes.fire(),
     };
-    const byName = (name: string) => ({ name, region: 'us-east-1', linkedAccounts: true as const });
-    const [launch] = await new Assistants(host, { byName }, { uri: undefined }).buildLaunches([
+    const byName = (name: string) => ({ name, region: 'us-east-1', ...settings });
+    return new Assistants(host, { byName }, { uri: undefined });
+  }
+
+  it('are served with the accounts that are linked to their connection', async () => {
+    const linked = await createAssistants({ linkedAccounts: true });
+    const [launch] = await linked.buildLaunches([
       { label: 'linked', connection: 'monitoring', logGroup: 'cluster-sampledemo2' },
     ]);
     assert.deepEqual(launch?.args.slice(-2), ['--linked-accounts', 'cluster-sampledemo2']);
+  });
+
+  it("are fetched with the system's trust store, unless http.systemCertificates is off", async function () {
+    if (process.platform !== 'linux')
+      skip(this, "only on Linux does a variable name the system's trust store");
+    const certificate = await createCertificate(['aws.invalid']);
+    const store = await writeWorkspaceFile('system-store.pem', certificate.cert);
+    const proxy = await startProxy(sample().endpoint.url, certificate);
+    const machine = { ...hermeticAws, HTTPS_PROXY: proxy.url, SSL_CERT_FILE: store.fsPath };
+    const behindProxy = await createAssistants({ endpoint: 'https://aws.invalid' });
+    const ask = async () => {
+      const [launch] = await behindProxy.buildLaunches([
+        { label: 'cluster', connection: 'prod', logGroup: 'cluster-sampledemo2' },
+      ]);
+      const { command, args, env } = launch!;
+      const server = { command, args: [...args], env: { ...machine, ...env } };
+      const assistant = await Assistant.connect(new StdioClientTransport(server));
+      return assistant.page('overview').finally(() => assistant.client.close());
+    };
+    try {
+      assert.equal((await ask()).covers?.events, 900);
+      await setSetting('http.systemCertificates', false);
+      await assert.rejects(ask(), /certificate .* is not trusted/);
+    } finally {
+      await resetSettings();
+      await proxy.stop();
+    }
   });
 
   it('are not registered if the editor has no API for MCP servers', () => {
