@@ -152,6 +152,7 @@ export class LoginTracker {
     const { boot, open, last } = connection;
     const { sequence, gapEnd } = boot;
     const isLast = last !== none && (user === undefined || user === hsmLogins.user(last));
+    const isUnclosed = isLast && connection.lastClosedSequence < hsmLogins.from.at(last);
     const kind = isLogout ? 'logout' : 'close';
     if (isLast && open !== none) {
       const login = hsmLogins.login.at(open);
@@ -162,14 +163,8 @@ export class LoginTracker {
       if (endsTwin) this.twins.separate(open);
       if (isLogout || endsTwin) this.all.end(login, boot, event.timeUsecs);
       this.endHsmLogin(open, sequence, event);
-    } else if (
-      isLast &&
-      connection.doubtedLogin === last &&
-      connection.lastClosedSequence < hsmLogins.from.at(last)
-    ) {
-      hsmLogins.to.set(last, sequence);
-      this.markLeft(last, boot, user);
-      this.foundLate++;
+    } else if (isUnclosed && connection.doubtedLogin === last) {
+      this.confirmLate(last, boot, user);
       const login = hsmLogins.login.at(last);
       const isCopy =
         this.copiedEnds[kind] &&
@@ -177,15 +172,25 @@ export class LoginTracker {
       if (!isCopy) this.endTwin(login, boot, event);
     } else {
       const endedElsewhere = isLast && hsmLogins.to.at(last) === Infinity;
-      if (endedElsewhere && this.hasJustEnded(hsmLogins.login.at(last), boot, event))
-        this.copiedEnds[kind] = true;
+      const isCopy = endedElsewhere && this.hasJustEnded(hsmLogins.login.at(last), boot, event);
+      if (isCopy) this.copiedEnds[kind] = true;
       // Another user logged in, at the latest during the last gap. Without a gap the log is
       // inconsistent, so no login is added.
       this.endHsmLogin(open, gapEnd - 1, event);
-      if (user !== undefined && gapEnd > connection.settledSequence)
-        this.addFromGap(connection, user, userType, event);
+      if (user !== undefined && gapEnd > connection.settledSequence) {
+        // A copy confirms its login as the original does, whichever of them is replayed first.
+        if (isCopy && isUnclosed) this.confirmLate(last, boot, user);
+        else this.addFromGap(connection, user, userType, event);
+      }
     }
     connection.lastClosedSequence = sequence;
+  }
+
+  /** Records that a login which seemed to be over on an HSM has lasted until the present event. */
+  private confirmLate(hsmLogin: number, boot: BootConnections, user: string | undefined): void {
+    this.hsmLogins.to.set(hsmLogin, boot.sequence);
+    this.markLeft(hsmLogin, boot, user);
+    this.foundLate++;
   }
 
   /** Records that a login's client left. Only an event with a name confirms who that was. */

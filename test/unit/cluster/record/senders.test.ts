@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { ClusterRecord } from '../../../../src/cluster/record/clusterRecord';
+import { toEventRef } from '../../../../src/cluster/record/recordLog';
 import { atOnce } from '../../../../src/log/collections/slices';
 import { AuditLog } from '../../../../src/log/table/auditLog';
 import { scriptedLogs, scriptedRecord } from '../../../fixtures/cluster/scriptedLog';
@@ -56,6 +57,48 @@ describe('the sender of a command after a gap', () => {
       names.add(exporters(text.slice(0, end))[0]);
     assert.deepEqual([...names], [undefined, 'mallory']);
   });
+});
+
+describe('a logout that two HSMs record', () => {
+  /** Both HSMs have bob's login, a gap and an export. */
+  const replay = (...ends: readonly string[]): ClusterRecord =>
+    scriptedRecord(
+      ...['a', 'b'].flatMap((hsm, at) => [
+        `0.${at} ${hsm} 1.1 LOGIN bob`,
+        `10 ${hsm} 1.1 -`,
+        `${20 + 10 * at} ${hsm} 1.1 ${exportKey}`,
+      ]),
+      ...ends,
+    );
+
+  for (const [order, first, second] of [
+    ['at the same time', '100 a', '100 b'],
+    ['first on the HSM of the login', '100 a', '100.01 b'],
+    ['first on the other HSM', '100 b', '100.01 a'],
+  ]) {
+    it(`confirms the login across a gap on both, ${order}`, () => {
+      const record = replay(`${first} 1.1 LOGOUT bob`, `${second} 1.1 LOGOUT bob`);
+      assert.deepEqual(
+        [0, 1].map((log) => record.senderAt(log, 1)),
+        [0, 1].map((log) => ({ name: 'bob', sure: 'inferred', login: toEventRef(log, 0) })),
+      );
+      assert.equal([...record.logins].length, 1);
+    });
+  }
+
+  for (const [when, ends, name] of [
+    ['names another user', ['100.01 b 1.1 LOGOUT eve'], 'eve'],
+    ['names nobody', ['100.01 b 1.1 LOGOUT'], undefined],
+    ['is too late for a copy', ['200 b 1.1 LOGOUT bob'], 'bob'],
+  ] as const) {
+    it(`does not confirm the login on an HSM whose logout ${when}`, () => {
+      const sender = replay('100 a 1.1 LOGOUT bob', ...ends).senderAt(1, 1);
+      assert.deepEqual(
+        [sender.name, 'login' in sender ? sender.login : undefined],
+        [name, undefined],
+      );
+    });
+  }
 });
 
 describe('another HSM as the witness of a gap', () => {
