@@ -188,12 +188,13 @@ describe('--tail', () => {
       const countWarnings = async (isFile: boolean, ...args: string[]) => {
         const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
         const result = await runCommand(['fetch', group, ...connection, ...args], {}, { isFile });
-        return result.stderr.split('Add --format ndjson').length - 1;
+        return result.stderr.split('Add --format cloudwatch').length - 1;
       };
       assert.equal(await countWarnings(true), 1);
       assert.equal(await countWarnings(false), 0);
       assert.equal(await countWarnings(true, '--stream', 'hsm-a'), 0);
       assert.equal(await countWarnings(true, ...ndjson), 0);
+      assert.equal(await countWarnings(true, '--format', 'cloudwatch'), 0);
     });
   });
 });

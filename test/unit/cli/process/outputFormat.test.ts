@@ -24,6 +24,8 @@ describe('the format of --output', () => {
     ['decode a', 'a.json', undefined, /add --format ndjson/],
     ['summary a', 'a.csv', undefined, /writes no csv; --format is one of: text, json/],
     ['fetch a', 'a.csv', undefined, /raw events\. For csv, add --format csv/],
+    ['fetch a', 'a.json', undefined, /raw events\. .* add --format cloudwatch\.$/],
+    ['fetch a', 'a.jsonl', undefined, /raw events\. .* add --format cloudwatch\.$/],
     ['decode a --local', 'a.csv', undefined, /cannot be csv: --local is for text/],
     ['decode logs', 'logs/old/a.csv', undefined, /the next run would read it/],
     ['decode .', 'a.ndjson', undefined, /the next run would read it/],

@@ -206,9 +206,9 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
     `${cluster} -o all.log`,
     writes('all.log', /^Time: 03\/02\/26[^]*Time: 04\/17\/26/),
   ),
-  'cloudhsm-logs fetch cluster-likphkxygsn --since 3d --format ndjson -o cluster.ndjson': writes(
-    'cluster.ndjson',
-    /^(?:\{.*"stream":"hsm-\w+".*"time":"2026-04-1[4-7]T.*\n)+$/,
+  'cloudhsm-logs fetch cluster-likphkxygsn --format cloudwatch -o cluster.jsonl': writes(
+    'cluster.jsonl',
+    /^\{.*"logStreamName":"hsm-\w+".*"message":"Time: 03\/02\/26[^]*Time: 04\/17\/26/,
   ),
   'cloudhsm-logs fetch cluster-likphkxygsn --tail 20 --columns time,hsm,opcode,subject,response':
     async (line, reader) => {

@@ -1,0 +1,50 @@
+/**
+ * `--format cloudwatch`: one line of JSON for each entry of a log group. The members have the names that CloudWatch's
+ * API gives them, so the reader needs no form of its own. `saved` tells `--output` what the file is.
+ */
+import { unprintable } from '../../log/text/printable';
+import type { StreamEvent } from '../../sources/fetch/streamMerge';
+import { type CommandArgs, stringValues } from '../command';
+import { parseGroupOperand } from '../connection/groupOperands';
+import { searchOptions } from './searchOptions';
+
+/** What a file was saved from. */
+export interface SavedScope {
+  /** `matches`, or else `all` or `period`, followed by the streams if some were chosen. */
+  readonly saved: string;
+  readonly logGroupName: string;
+}
+
+const lineStart = /^\{"saved":"([^"]*)","logGroupName":"([^"]*)","logStreamName":/;
+
+export function findRequestedScope(args: CommandArgs): SavedScope {
+  const isGiven = (option: string): boolean => args.values[option] !== undefined;
+  const isSelection = [...Object.keys(searchOptions), 'limit', 'tail'].some(isGiven);
+  const period = ['since', 'until'].some(isGiven) ? 'period' : 'all';
+  const streams = stringValues(args, 'stream').toSorted().map(encodeURIComponent);
+  return {
+    saved: isSelection ? 'matches' : [period, ...streams].join(' '),
+    logGroupName: parseGroupOperand(args.operands[0] ?? '').logGroup,
+  };
+}
+
+/** Returns undefined unless a text begins with a line of this format. */
+export function parseSavedScope(text: string): SavedScope | undefined {
+  const [, saved, logGroupName = ''] = lineStart.exec(text) ?? [];
+  return saved === undefined ? undefined : { saved, logGroupName };
+}
+
+/** Escapes more than JSON must, since some tools end a line at U+2028, and a terminal obeys control characters. */
+export function formatSavedEntry(scope: SavedScope, { stream, event }: StreamEvent): string {
+  const { timestamp, message } = event;
+  const line = JSON.stringify({ ...scope, logStreamName: stream.name, timestamp, message });
+  return line.replace(unprintable, (character) => character.split('').map(escapeUnit).join(''));
+}
+
+export function parseSavedMessage(line: string): string {
+  return (JSON.parse(line) as { message: string }).message;
+}
+
+function escapeUnit(unit: string): string {
+  return `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+}
