@@ -39,6 +39,23 @@ describe('audit --evidence @slow', () => {
     return JSON.parse(read('manifest.json')) as EvidenceManifest;
   }
 
+  for (const [format, isVerifiable] of [
+    ['cloudwatch', true],
+    ['ndjson', false],
+  ] as const) {
+    it(`gives a command to verify evidence of ${format} only if that works`, async () => {
+      group.goTo(5);
+      const saved = group.pathOf('saved.jsonl');
+      await runOnDisk(['fetch', logGroup, '--format', format, '-o', saved]);
+      await runOnDisk(['audit', saved, '--evidence', folder]);
+      const { code } = await runOnDisk(['verify', logGroup, '--against', folder]);
+      assert.equal(code, isVerifiable ? 0 : 2);
+      assert.equal(/cloudhsm-logs verify|Verify Logs/.test(read('README.txt')), isVerifiable);
+      assert.equal(read('README.txt').includes('cannot show whether'), !isVerifiable);
+      assert.match(read('README.txt'), /sha256sum -c/);
+    });
+  }
+
   it('copies files byte for byte, names their gaps, and decodes only the period', async () => {
     group.remove(first, 3, 4);
     const files = group.saveFiles(10);
