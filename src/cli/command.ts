@@ -58,6 +58,15 @@ export interface CliCommand {
   withPipedValues?(args: CommandArgs, io: Io): Promise<CommandArgs>;
   /** @returns the exit code */
   run(args: CommandArgs, io: Io): Promise<number>;
+  /** For a command that has `--format cloudwatch` and `--output`. */
+  readonly findSavedScope?: (args: CommandArgs) => SavedScope;
+}
+
+/** What a file in `--format cloudwatch` was saved from. */
+export interface SavedScope {
+  /** `matches`, or else `all` or `period`, followed by the streams if some were chosen. */
+  readonly saved: string;
+  readonly logGroupName: string;
 }
 
 /** Whether an option with this placeholder takes a file or a folder. */
