@@ -13,6 +13,7 @@ const guidePages: Readonly<Record<string, string>> = {
   'fix-keystore': 'Troubleshooting a custom key store',
   'get-api-logs-using-cloudtrail': 'Working with AWS CloudTrail',
   'interpreting-audit-logs': 'Interpreting audit logs',
+  'java-lib-configs-getencoded': 'Key extraction using JCE',
   'java-lib-supported_5': 'Mechanisms of the JCE provider',
   'ki-al2': 'Known issues for Amazon Linux 2',
   'ki-all': 'Known issues for all HSMs',

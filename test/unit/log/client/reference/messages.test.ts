@@ -166,6 +166,10 @@ const lines: Readonly<Record<string, readonly (readonly [line: string, words: Re
     ['Could not find the given key label', /was a session key/],
     ['KeyStore should return only one key but found 2', /Several keys have the label/],
     ['because the return value of "java.security.Key.getEncoded()" is null', /off by default/],
+    [
+      'java.lang.IllegalArgumentException: com.amazonaws.cloudhsm.jce.provider.CloudHsmRsaPrivateCrtKey does not support encoding',
+      /Netty asked for the bytes/,
+    ],
     ['Cfm3Verify returned: 0x1b', /does not match the data/],
   ],
   'logins and users': [
