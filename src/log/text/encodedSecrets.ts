@@ -14,6 +14,16 @@ export const encodedBytes = [
   `${base64}{128,}`,
   String.raw`(?:0x)?[\dA-Fa-f]{32,}(?![A-Za-z\d])`,
 ].join('|');
+/** How a public key begins in DER: a length, and then its algorithm. A private key has a version between the two. */
+export const publicKeyStart = [
+  // RSA, in Base64 and in hexadecimal
+  'MII...ANBgkqhkiG',
+  '3082....300d0609',
+  // Elliptic curves: 256 or 384 bits, 521 bits, and all in hexadecimal
+  'M[FH].wE.YHKoZI',
+  'MIGbMBAGByqG',
+  '30(?:81)?..301.06072a8648',
+].join('|');
 /** What a logger or syslog makes of the line breaks of PEM. */
 const pemBreak = String.raw`(?:[\s,|]|\\{1,8}[nr]|#01[25]|&#(?:1[03]|x[ADad]);|<br ?\/?>){0,64}`;
 const pemHeaders = String.raw`Proc-Type: 4,ENCRYPTED${pemBreak}DEK-Info: [\w-]{1,32},`;

@@ -63,6 +63,7 @@ const examples: Record<PatternName, string> = {
   privateKey: '-----BEGIN PRIVATE KEY----- MIIEhunter22hunter22 hunter22 -----END PRIVATE KEY-----',
   bearerToken: 'refused Bearer 7hunter22hunter22hunter22',
   keyBytes: 'aesKey=hunter22hunter22hunter==',
+  keyMaterial: 'dataKey=hunter22hunter22hunter==',
   afterTab: 'password=****\thunter22',
 };
 
@@ -278,6 +279,7 @@ describe('a private key or another secret without the name of a password', () =>
       examples.urlWithoutUser,
       examples.bearerToken,
       examples.keyBytes,
+      examples.keyMaterial,
     ];
     const lines = texts.flatMap((text) => `${'is up\n'.repeat(20)}${text}`.split('\n'));
     for (const wrap of [

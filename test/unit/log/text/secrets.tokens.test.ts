@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { generateKeyPairSync } from 'node:crypto';
 import { indexClientLog } from '../../../../src/log/client/indexing/clientIndex';
 import { decodeClientLines } from '../../../../src/log/client/lines/decodeClientLine';
 import { atOnce } from '../../../../src/log/collections/slices';
@@ -80,6 +81,12 @@ const masked = [
   `<accessKey>«${token}-_${token}Ab3wAb3wA=»</accessKey>`,
   `GET /a?aesKey=«${token}%2BAb3wA%3D%3D»&x=1`,
   String.raw`{"aesKey":"«${token}Ab3wAw\u003d\u003d»"}`,
+  ...['wrappingKey', 'DATA_KEY', 'master-key', 'encryptionKey', 'epub_data_key'].map(
+    (name) => `${name}=«${key}»`,
+  ),
+  `{"Plaintext":"«${token}+/Ab3w==»","slot":1}`,
+  `NEXT_PUBLIC_AES_KEY=«${key}»`,
+  `Bearer «Jwt${token}${token}»`,
   // A key on P-256 has 138 bytes in PKCS #8, which need no padding.
   `privateKey=«${token.repeat(11)}Ab3wAb3w»`,
 ];
@@ -178,6 +185,9 @@ const unchanged = [
   ...['privateKey=RootCaEcP384SigningKey2026', 'privateKey=/Users/jo/MyCa/RootCaKey/current'],
   ...['aesKey=0x0000000000280dc8', 'accessKey=AKIAIOSFODNN7EXAMPLE', `privateKeyId=${key}`],
   ...['clientToken=550e8400-e29b-41d4-a716-446655440000', 'aesKey: unwrap_template_label="x"'],
+  ...['wrappingKey=OrdersAes256WrappingKeyV2', `masterKey=mrk-${key}`, `masterKeyId=${key}`],
+  ...[`metadataKey=${key}`, `publicEncryptionKey=${key}`, `pub_wrapping_key=${key}`],
+  ...[`plaintextSha256=${key}`, 'Bearer JwtAuthenticationProvider failed'],
 ];
 
 function assertMasks(marked: string): void {
@@ -198,6 +208,23 @@ describe('a token, an API key, a cookie or the value of a key', () => {
 
   for (const text of unchanged)
     it(`is not seen in ${JSON.stringify(text)}`, () => assert.equal(maskSecrets(text), text));
+
+  it('is no public key after wrappingKey, but any key after privateKey', () => {
+    const pairs = [
+      generateKeyPairSync('rsa', { modulusLength: 2048 }),
+      ...['P-256', 'P-384', 'P-521', 'secp256k1'].map((namedCurve) =>
+        generateKeyPairSync('ec', { namedCurve }),
+      ),
+    ];
+    for (const { publicKey, privateKey } of pairs)
+      for (const encoding of ['base64', 'hex'] as const) {
+        const shown = publicKey.export({ type: 'spki', format: 'der' }).toString(encoding);
+        const secret = privateKey.export({ type: 'pkcs8', format: 'der' }).toString(encoding);
+        assertMasks(`wrappingKey=${shown} dataKey=«${key}»`);
+        assertMasks(`wrappingKey=«${secret}»`);
+        assertMasks(`privateKey=«${shown}»`);
+      }
+  });
 
   for (const empty of emptyTokens)
     it(`does not uncover the secret after an empty ${empty}`, () => {
