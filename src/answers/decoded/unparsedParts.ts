@@ -1,5 +1,7 @@
 import { findIrregularEvents, irregularityMessage } from '../../log/table/irregularity';
+import { endsTruncated } from '../../log/table/truncatedParts';
 import { isOtherEncoding, otherEncodingMessage } from '../../log/text/otherEncoding';
+import { truncationMessage } from '../../log/text/truncationMark';
 import type { NamedLog } from '../input/namedLog';
 
 /** A part of a log that could not be parsed: its first row and an explanation. */
@@ -10,9 +12,15 @@ export interface UnparsedPart {
 
 type Log = Pick<NamedLog, 'log' | 'locationOf'>;
 
-/** Finds events without an opcode, and trailing text in another encoding. */
+/** Finds events without an opcode, trailing text in another encoding, and an end that Systems Manager has cut. */
 export function findUnparsedParts(log: Log): readonly UnparsedPart[] {
-  return [findMissingOpcodes(log), findOtherEncoding(log)].filter((part) => part !== undefined);
+  const parts = [findMissingOpcodes(log), findOtherEncoding(log), findTruncation(log)];
+  return parts.filter((part) => part !== undefined);
+}
+
+function findTruncation({ log, locationOf }: Log): UnparsedPart | undefined {
+  const isCut = log.length > 0 && endsTruncated(log, locationOf === undefined);
+  return isCut ? { row: log.length - 1, sentence: truncationMessage() } : undefined;
 }
 
 /** Finds the events without an opcode, except a first event whose beginning was cut off. */

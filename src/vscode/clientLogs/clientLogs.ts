@@ -5,6 +5,7 @@ import { ClientReader } from '../../log/client/indexing/clientReader';
 import { LogOrder, type OrderDoubt } from '../../log/client/indexing/logOrder';
 import { withoutColours } from '../../log/text/printable';
 import { nextMaskContext, maskSecrets } from '../../log/text/secrets';
+import { TruncationWatch } from '../../log/text/truncationMark';
 import { rangeBetween } from '../platform/openTexts';
 
 /** The result of analysing a client log. */
@@ -15,6 +16,8 @@ export interface ClientLogAnalysis {
   /** See `ClientLog`. */
   readonly isReversed: boolean;
   readonly orderDoubt: OrderDoubt | undefined;
+  /** Whether Systems Manager has cut the log. */
+  readonly isTruncated: boolean;
 }
 
 interface CachedClientLog {
@@ -58,6 +61,7 @@ function* readingSteps(
   const secrets: number[] = [];
   const encoder = new TextEncoder();
   const reader = new ClientReader(head);
+  const truncation = new TruncationWatch();
   let above: string | undefined;
   for (let from = 0; from < document.lineCount; from += linesPerStep) {
     yield;
@@ -69,6 +73,7 @@ function* readingSteps(
       above = nextMaskContext(plain, above);
       text += `${plain}\n`;
     }
+    truncation.add(text);
     order.add(reader.read(encoder.encode(text)), undefined);
   }
   order.add(reader.end(), undefined);
@@ -79,5 +84,6 @@ function* readingSteps(
     secrets,
     isReversed: order.isReversed,
     orderDoubt: order.findDoubt(failures.all),
+    isTruncated: truncation.isCut,
   };
 }

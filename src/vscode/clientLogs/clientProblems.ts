@@ -2,8 +2,8 @@ import * as vscode from 'vscode';
 import type { ClientFailure } from '../../log/client/clientFailures';
 import type { NumberedLine } from '../../log/client/errorReport';
 import { describeClientFailure } from '../../log/client/describeClientFailure';
-import type { OrderDoubt } from '../../log/client/indexing/logOrder';
 import { capitalised } from '../../log/text/printable';
+import { truncationMessage } from '../../log/text/truncationMark';
 import { withoutLinks } from '../../log/text/withoutLinks';
 import { clientLanguage } from '../platform/languageIds';
 import { maxProblems, problemAt } from '../problems/problemSource';
@@ -49,8 +49,12 @@ export class ClientProblems implements vscode.Disposable {
   private async update(document: vscode.TextDocument): Promise<void> {
     const log = await this.logs.read(document);
     if (log === undefined || document.isClosed || document.languageId !== clientLanguage) return;
-    const { failures, secrets, orderDoubt } = log;
-    const remarks = [...orderRemark(document, orderDoubt), ...secretRemark(document, secrets)];
+    const { failures, secrets, orderDoubt, isTruncated } = log;
+    const remarks = [
+      ...(isTruncated ? [logRemark(document, truncationMessage())] : []),
+      ...(orderDoubt ? [logRemark(document, orderDoubt.sentence)] : []),
+      ...secretRemark(document, secrets),
+    ];
     this.collection.set(document.uri, [
       ...remarks,
       ...failures
@@ -101,14 +105,9 @@ function severityOf({ first, connected }: ClientFailure): vscode.DiagnosticSever
     : vscode.DiagnosticSeverity.Warning;
 }
 
-function orderRemark(
-  document: vscode.TextDocument,
-  doubt: OrderDoubt | undefined,
-): vscode.Diagnostic[] {
-  if (doubt === undefined) return [];
-  return [
-    problemAt(rangeOf(document, 0), capitalised(doubt.sentence), vscode.DiagnosticSeverity.Warning),
-  ];
+/** A warning about the whole log. */
+function logRemark(document: vscode.TextDocument, sentence: string): vscode.Diagnostic {
+  return problemAt(rangeOf(document, 0), capitalised(sentence), vscode.DiagnosticSeverity.Warning);
 }
 
 function secretRemark(

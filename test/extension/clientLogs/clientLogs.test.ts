@@ -82,6 +82,12 @@ describe('a client log', () => {
     assert.match(copy?.visibleText ?? '', /fewer than two HSMs/);
   });
 
+  it('has a warning in Problems if Systems Manager has cut it', async () => {
+    const document = await openClientLog('output.txt', `${log}--output truncated--\n$ `);
+    await until('the failures are listed', () => problemsOf(document).length > 0);
+    assert.match(problemsOf(document).join('\n'), /Systems Manager has cut this output short/);
+  });
+
   it('explains a failed call on hover, using the error on the line above', async () => {
     const document = await openClientLog('hover.log');
     await until('there is a hover', async () => {
