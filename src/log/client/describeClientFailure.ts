@@ -11,6 +11,7 @@ import { textWithoutSource } from './lines/errorForms';
 import { stripHeaderTime } from './lines/headerTime';
 import type { ClientFact } from './reference/clientMessage';
 import { findMessageStart } from './reference/messages';
+import { isCutCode } from './lines/clientCodes';
 import {
   chooseExplanation,
   codeFacts,
@@ -78,7 +79,7 @@ export function extractFailureText(line: ClientLine): string {
   const from = excess > usualLength ? Math.min(known - leadLength, excess + 1) : 0;
   const excerpt = cutAtWords(short, from);
   // OpenSSL and Python print a code without its name.
-  const name = codes.find(({ set }) => set === 'pkcs11')?.name;
+  const name = codes.find((code) => code.set === 'pkcs11' && !isCutCode(code))?.name;
   return name === undefined || excerpt.includes(name)
     ? excerpt
     : `${excerpt} (${printable(name, 64)})`;
