@@ -43,7 +43,7 @@ describe('a code that is cut', () => {
             const cut = line.slice(0, length) + end;
             // `0x30` is a whole code too.
             if (/0x30?\s*$/.test(cut)) continue;
-            for (const found of codesOf(cut)) assert.ok([code, undefined].includes(found), cut);
+            for (const found of codesOf(cut)) assert.equal(found ?? code, code, cut);
           }
       });
 
