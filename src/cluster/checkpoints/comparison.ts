@@ -34,6 +34,8 @@ export interface ComparisonOptions {
   readonly untilUsecs?: number | undefined;
   /** Events before this time may have expired. Unix µs. */
   readonly expiryUsecs?: number | undefined;
+  /** Replaces `expiryUsecs` where it gives a time for a boot's stream. Unix µs. */
+  readonly streamExpiryUsecs?: ((boot: BootName) => number | undefined) | undefined;
   /** Whether a cache should have all of a day, so that its expiry excuses nothing. */
   readonly isCached?: ((boot: BootName, day: number) => boolean) | undefined;
   /** Until when the reference should have the events of a boot. Unix µs. */
@@ -119,7 +121,10 @@ function* compareDays(
   hasher: BlockHasher,
   options: ComparisonOptions,
 ): Iterable<ComparedDay & { readonly events: DayEvents; readonly known: readonly HashedBlock[] }> {
-  const { expiryUsecs = -Infinity, hasUnread = false, coveredUntilUsecs, receivedSince } = options;
+  const { hasUnread = false, coveredUntilUsecs, receivedSince } = options;
+  // Only the side that was found may name the stream.
+  const expiryUsecs =
+    options.streamExpiryUsecs?.(found[0] ?? name) ?? options.expiryUsecs ?? -Infinity;
   const absent = judgeAbsence(hasUnread, isUnsure);
   const context: DayContext = { hasher, expiryUsecs, absent, receivedSince };
   const copies = reference !== undefined && 'days' in reference ? [reference] : [];
