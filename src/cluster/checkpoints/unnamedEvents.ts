@@ -50,7 +50,7 @@ function createCoverTest(blocks: readonly HashedBlock[], day: number): EventTest
     ofDay.some((one) => one.from <= usecs && usecs <= one.to && isInRuns(one.runs, key));
 }
 
-function selectEvents(chunks: readonly DayChunk[], isWanted: EventTest): DayChunk[] {
+export function selectEvents(chunks: readonly DayChunk[], isWanted: EventTest): DayChunk[] {
   return chunks.flatMap(({ text, numbers, offsets }) => {
     const isKept = (_: number, at: number): boolean => {
       const first = at - (at % 2);
