@@ -15,8 +15,17 @@ import type { FindSource } from './streams/streamDocuments';
 import type { ClusterTree } from './tree/clusterTree';
 import { askForMfaCode, showSignInWarning } from './ui/credentialPrompts';
 
+interface AccessHost {
+  readonly globalState: vscode.Memento;
+  readonly logError: (error: unknown) => void;
+}
+
 /** The window's connections, with the sign-ins and request quotas that they share. */
-export function openAwsAccess(watchRequest: ClusterTree['watchRequest'], requestLog: RequestLog) {
+export function openAwsAccess(
+  watchRequest: ClusterTree['watchRequest'],
+  requestLog: RequestLog,
+  { globalState, logError }: AccessHost,
+) {
   let renewals = 0;
   const mfa = new MfaSessions(askForMfaCode, { warn: showSignInWarning });
   const retries = new ConnectionRetries();
@@ -48,7 +57,10 @@ export function openAwsAccess(watchRequest: ClusterTree['watchRequest'], request
     connections,
     clientOptions,
     retries,
-    keptSafety: new KeptSafety(),
+    keptSafety: new KeptSafety({
+      get: (key) => globalState.get(key),
+      set: (key, seen) => void globalState.update(key, seen).then(undefined, logError),
+    }),
     sourceOf,
     promptingSourceOf,
     allowPrompts,

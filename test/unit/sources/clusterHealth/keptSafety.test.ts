@@ -125,6 +125,22 @@ describe('what was read of a log group, when a later reading fails', () => {
     assert.deepEqual([hasUnreadParts(recovered), warningOf(recovered)], [false, '']);
   });
 
+  it('tells a later window what had expired before the retention was raised', async () => {
+    const memory = new Map();
+    const readInNewWindow = async () => {
+      kept = new KeptSafety(memory);
+      return (await read()).expiredBeforeMs;
+    };
+    await readInNewWindow();
+    retentionDays = undefined;
+    const expiredBeforeMs = (nowMs += hourMs) - 7 * 24 * hourMs;
+    assert.equal(await readInNewWindow(), expiredBeforeMs);
+    nowMs += hourMs;
+    assert.equal(await readInNewWindow(), expiredBeforeMs);
+    account = other;
+    assert.equal((await read(arnIn(other))).expiredBeforeMs, 0);
+  });
+
   it('gains the new call of a reading that fails halfway, and has each call once', async () => {
     addCall('trudy', 'DeleteLogStream');
     for (failing of [/DeleteLogGroup/, /./])
