@@ -280,21 +280,21 @@ describe('audit --evidence @slow', () => {
       assert.doesNotMatch(stdout, /Only the oldest events are missing/);
     });
 
-    it('does not expect of the log group what only the files beside it had', async () => {
+    it('does not take the older events of files for a sign of expiry', async () => {
       group.retentionDays = 365;
       group.goTo(19, 8);
       await exportGroup(group.saveFiles(12));
-      assert.equal((await verifyGroup()).code, 0);
+      assert.equal((await verifyGroup()).code, 1);
     });
 
-    it('suggests an earlier retention if only a cache had the oldest events', async () => {
+    it('knows from a cache what had expired before a raise, even without a checkpoint', async () => {
       await group.fillCache([9, 18]);
       group.retentionDays = 365;
       group.goTo(19, 8);
       await exportGroup('--cache', group.pathOf('cache'));
-      const { code, stdout } = await verifyGroup();
-      assert.equal(code, 1);
-      assert.match(stdout, /Only the oldest events are missing/);
+      assert.equal(readRetention()?.before, '2026-03-09T06:00:00.000Z');
+      assert.equal(readManifest().expiredBefore, '2026-03-09T06:00:00.000Z');
+      assert.equal((await verifyGroup()).code, 0);
     });
   });
 

@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { appendFileSync, chmodSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import { logGroup } from '../../../fixtures/containers/storedEvents';
 import { runOnDisk } from '../fakeIo';
 import { ExpiringGroup, hsms } from '../audit/expiringGroup';
 
@@ -72,6 +75,34 @@ describe('files that lack the oldest days of a checkpoint @slow', () => {
       for (const text of (await compare(39)).texts)
         assert.doesNotMatch(text, /a retention of|--since/);
     });
+
+  it('get no excuse if they are the evidence of which the checkpoint was made', async () => {
+    const evidence = group.pathOf('evidence');
+    await runOnDisk(['audit', logGroup, '--no-cloudtrail', '--evidence', evidence]);
+    const own = path.join(evidence, 'checkpoint.json');
+    writeFileSync(checkpoint, readFileSync(own));
+    const sources = globSync(path.join(evidence, '*.hsmaudit')).sort();
+    for (const file of sources) {
+      const events = readFileSync(file, 'utf8').split(/(?=^Time: )/m);
+      chmodSync(file, 0o600);
+      writeFileSync(file, events.slice(4).join(''));
+    }
+    group.goTo(39);
+    const assertAccused = async (reference: string): Promise<void> => {
+      for (const words of [
+        ['verify', evidence, '--against', reference],
+        ['audit', evidence, '--checkpoint', reference],
+      ]) {
+        const { code, stdout } = await runOnDisk(words);
+        assert.equal(code, 1);
+        assert.doesNotMatch(stdout, /a retention of|--since/);
+      }
+    };
+    await assertAccused(checkpoint);
+    // A later event does not make a later export of the folder that holds the checkpoint.
+    appendFileSync(sources[0]!, `\n${group.streams.get(first)![36]!.message}`);
+    await assertAccused(own);
+  });
 
   it('get no excuse on the day before the last of them can have expired', async () => {
     cutAll(10.5);
