@@ -305,11 +305,12 @@ describe('a log group of which two thirds have expired @slow', () => {
       assertOutcome(await group.audit(files), 1, /CloudWatch has lost 1 event of hsm-b+ /);
     });
 
-    it('is unchanged if the retention was raised before the first checkpoint', async () => {
+    it('is unchanged if a cache saw events expire before a raise and the first checkpoint', async () => {
+      await group.fillCache(nights);
       const files = group.saveFiles(30);
       group.retentionDays = 365;
       group.goTo(30, 20);
-      const { stdout } = await runOnDisk(['checkpoint', logGroup, files]);
+      const { stdout } = await runOnDisk(['checkpoint', logGroup, files, group.pathOf('cache')]);
       writeFileSync(group.pathOf('checkpoint.json'), stdout);
       group.goTo(31, 20);
       assertOutcome(await group.audit(files, '--until', '2026-03-31'), 0, /^Verified: all 180/m);
