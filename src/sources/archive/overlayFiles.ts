@@ -2,7 +2,7 @@ import * as path from 'node:path';
 import { type CacheFiles, nodeCacheFiles as disk } from '../cache/cacheFiles';
 
 /**
- * Shows the disk with changes that stay in memory. Through it, one stream's folder is checked and put in order just as
+ * Shows the disk with changes that stay in memory. Through it, one stream's folders are checked and put in order just as
  * by `--cache`, without permission to write.
  */
 export function createOverlayFiles(): CacheFiles {
@@ -22,6 +22,7 @@ export function createOverlayFiles(): CacheFiles {
     async list(folder) {
       const names = new Set(await disk.list(folder));
       for (const [file, content] of changes) {
+        if (path.relative(folder, path.dirname(file)) !== '') continue;
         if (content === undefined) names.delete(path.basename(file));
         else names.add(path.basename(file));
       }

@@ -2,11 +2,10 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, globSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
-import { folderName } from '../../../../src/sources/cache/cacheDirectory';
 import { cacheFolder } from '../../../../src/sources/files/pathNames';
 import type { StoredTrailEvent } from '../../../endpoint/surroundings';
 import { cluster, logGroup } from '../../../fixtures/containers/storedEvents';
@@ -21,20 +20,6 @@ const released = (...names: readonly string[]): string =>
   path.resolve('test/fixtures/released', ...names);
 const callRules = ['backup-copied', 'log-deleted', 'retention-changed'];
 
-/** A cache keeps what each endpoint returned apart, and that of a test has another port every time. */
-function moveCacheToEndpoint(cache: string, url: string): void {
-  const formerUrl = 'http://127.0.0.1:46343';
-  for (const name of globSync('*/stream.json', { cwd: cache })) {
-    const label = path.join(cache, name);
-    writeFileSync(label, readFileSync(label, 'utf8').replace(formerUrl, url));
-  }
-  const retentionFile = (endpoint: string): string => {
-    const id = folderName(['us-east-1', endpoint, logGroup, '123456789012']);
-    return path.join(cache, `retention-${id}.json`);
-  };
-  renameSync(retentionFile(formerUrl), retentionFile(url));
-}
-
 /**
  * Release 0.17.0 ran the nightly job on days 3 and 4 of an `ExpiringGroup`, while CloudTrail had `calls.json`. Then it
  * reviewed every incident, and exported evidence. The job never reads its folder `nights`, which is left out.
@@ -47,7 +32,6 @@ describe('the nightly folder, the reviews and the evidence of 0.17.0 @slow', () 
     group = await ExpiringGroup.start();
     cpSync(released('nightly-0.17.0'), state(), { recursive: true });
     cpSync(released('cache-0.17.0'), state('cache', cacheFolder), { recursive: true });
-    moveCacheToEndpoint(state('cache', cacheFolder), group.endpoint.url);
     writeFileSync(state('findings.sarif'), gunzipSync(readFileSync(state('findings.sarif.gz'))));
     const { trail, clusters } = group.endpoint.surroundings;
     trail.push(...(JSON.parse(readFileSync(state('calls.json'), 'utf8')) as StoredTrailEvent[]));
@@ -106,6 +90,17 @@ describe('the nightly folder, the reviews and the evidence of 0.17.0 @slow', () 
     assert.equal(code, 1);
     assert.deepEqual(stderr.match(/(?<=Incident: +)[a-z-]+(?=-)/g), ['log-deleted']);
   });
+
+  for (const days of [90, 120]) {
+    it(`compares ${days < 100 ? 'everything' : 'the last week'} if the retention is ${days} days`, async function () {
+      skipOnWindows(this, 'shell');
+      group.retentionDays = days;
+      for (const day of [5, 12]) assertQuiet(await runNight(day));
+      group.edit(hsms[0], 1);
+      const { stderr } = await runNight(19);
+      assert.equal(/has changed since the last checkpoint/.test(stderr), days < 100);
+    });
+  }
 
   it('closes the reviewed incidents, with and without the cache', async () => {
     group.goTo(5);

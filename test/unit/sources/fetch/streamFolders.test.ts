@@ -78,10 +78,9 @@ describe('the folder of a cached stream', () => {
       });
     }
 
-    it('is not used for another CloudWatch Logs endpoint, and a note says so', async () => {
-      const { count, messages } = await read(other, [other]);
-      assert.equal(count, 0);
-      assert.match(messages, /^This log group was cached through another endpoint/);
+    it('opens through another CloudWatch Logs endpoint that lists its stream', async () => {
+      assert.deepEqual(await read(other, [other]), { count: 5, messages: '' });
+      assert.deepEqual(await read(url, ['', url]), { count: 5, messages: '' });
     });
   });
 
