@@ -170,16 +170,37 @@ describe('a cache as an input', () => {
   };
   const unread = /The cache in \S+cloudhsm-logs-cache was not read, because there are log files/;
 
-  for (const format of ['text', 'sarif', 'md', 'html'])
-    it(`is named on standard error and in an audit as ${format}, if a log beside it is read instead`, async () => {
-      addFixture('cache-0.4.0');
-      addTicket();
-      const { code, stdout, stderr } = await runOnDisk(['audit', folder.path, '--format', format]);
-      assert.equal(code, 0);
-      for (const text of [stdout, stderr]) assert.match(text, unread);
-    });
+  it('is read with a log beside it, by commands and by the explorer', async () => {
+    addFixture('cache-0.17.0');
+    addTicket();
+    assert.equal((await decodeAndCount()).events, 25);
+    const reading = new FileReading(new AbortController().signal);
+    const release = reading.hold();
+    await reading.read([folder.path]);
+    assert.deepEqual(
+      reading.logs.map(({ log }) => log.length),
+      [24, 1],
+    );
+    release();
+  });
 
-  it('is not called unread if it is also given by its own path', async () => {
+  it('fails a gate with a log beside it as it does alone', async () => {
+    addFixture('cache-0.7.0');
+    addTicket();
+    assert.equal((await runOnDisk(['audit', folder.path, '--fail-on', 'high'])).code, 1);
+  });
+
+  it('is left out of a check or a checkpoint of the log beside it, with a note', async () => {
+    addFixture('cache-0.17.0');
+    addTicket();
+    for (const command of ['check', 'checkpoint']) {
+      const { stdout, stderr } = await runOnDisk([command, folder.path]);
+      assert.match(stderr, unread);
+      assert.match(stdout, command === 'check' ? /Checked 1 event:/ : /"events": ?1\b/);
+    }
+  });
+
+  it('is read once if it is also given by its own path', async () => {
     addFixture('cache-0.4.0');
     addTicket();
     const cache = path.relative(process.cwd(), path.join(folder.path, cacheFolder));
@@ -191,10 +212,10 @@ describe('a cache as an input', () => {
       'ndjson',
     ]);
     assert.equal(stdout.split('\n').length - 1, 6);
-    assert.doesNotMatch(stderr, /was not read/);
+    assert.doesNotMatch(stderr, /was not read|duplicates/);
   });
 
-  it('is named if it is in an archive, where it cannot be read', async () => {
+  it('exits with 2 if it is in an archive, unless it is a backup of a cache that is read', async () => {
     const archive = path.join(folder.path, 'kept.zip');
     const members = {
       [`${cacheFolder}/${'a'.repeat(32)}/stream.json`]: '{}',
@@ -202,8 +223,10 @@ describe('a cache as an input', () => {
     };
     fs.writeFileSync(archive, zipOf(members));
     const { events, code, stderr } = await decodeAndCount(archive);
-    assert.deepEqual([events, code], [1, 0]);
+    assert.deepEqual([events, code], [1, 2]);
     assert.match(stderr, /The cache in \S+kept\.zip\S+ was not read\. To read it, unpack/);
+    addFixture('cache');
+    assert.equal((await decodeAndCount()).code, 0, 'It is now a backup of the cache beside it');
   });
 
   it('exits with 2 if a stream has a tally but no stream.json, and still reads its events', async () => {

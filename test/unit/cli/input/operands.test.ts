@@ -75,7 +75,7 @@ describe('a name that could be a folder or a cluster @slow', () => {
     await save(id);
     assert.match(
       (await run('summary', id)).stderr,
-      /^.*reading the local folder.*\n.*cache in .* was not read.*\n$/,
+      /^.*reading the local folder.*\n.*cache of .* was filled up to/,
     );
   });
 
