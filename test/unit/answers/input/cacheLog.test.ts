@@ -141,12 +141,12 @@ describe('a cache as an input', () => {
     assert.match((await runOnDisk(['audit', folder.path])).stderr, /from several clusters/);
   });
 
-  it('is read if its folder has other files, but ignored if the folder has a log @slow', async () => {
+  it('is read if its folder has other files, or a log @slow', async () => {
     addFixture('cache-0.4.0');
     fs.writeFileSync(path.join(folder.path, 'notes.txt'), 'Kept for the audit of 2024.\n');
     assert.deepEqual([(await decodeAndCount()).events, (await decodeAndCount()).code], [5, 0]);
     fs.writeFileSync(path.join(folder.path, 'hsm-b.log'), numberedEvent(1e12, 0).message);
-    assert.equal((await decodeAndCount()).events, 1);
+    assert.equal((await decodeAndCount()).events, 6);
   });
 
   it('calls no cached HSM silent for the time of a later file', async () => {
