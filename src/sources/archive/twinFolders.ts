@@ -31,7 +31,8 @@ export function groupTwins(
   const byName = groupBy([...listed, ...dated], ({ name }) => name);
   const identify = (one: LabelledFolder): unknown => {
     const [, { name, arn }] = one;
-    return (arn !== '' && byName.get(name)?.find((stream) => holdsStream(one, stream))) || one;
+    if (arn === '') return one;
+    return byName.get(name)?.find((stream) => holdsStream(one, stream)) ?? one;
   };
   // Runs through any endpoint must choose the same folder, or they could move files against each other.
   const rank = ([folder, { creationTime }]: LabelledFolder): string =>

@@ -98,7 +98,7 @@ describe('the nightly folder, the reviews and the evidence of 0.17.0 @slow', () 
       for (const day of [5, 12]) assertQuiet(await runNight(day));
       group.edit(hsms[0], 1);
       const { stderr } = await runNight(19);
-      assert.equal(/has changed since the last checkpoint/.test(stderr), days < 100);
+      assert.equal(stderr.includes('has changed since the last checkpoint'), days < 100);
     });
   }
 
