@@ -70,14 +70,14 @@ export class LoginSearch {
   readonly givenUp = new Set<ExactNumber>();
   /** What CloudWatch failed to search. That ends all searches. */
   unread: UnreadRange | undefined;
-  /** No login before this time matters: the stream has no older event, or the HSM has restarted since. Unix ms. */
-  private earliestMs = 0;
   /** Whether a page has shown that the newest events come first. Emulators may ignore the direction. */
   private isOrderKnown = false;
 
+  /** @param earliestMs no login before it matters. By default, the stream has no older event, or the HSM has restarted since */
   constructor(
     private readonly request: RangeRequest,
     private readonly boot: BootStart,
+    private earliestMs = 0,
   ) {}
 
   async find(connections: readonly ExactNumber[]): Promise<void> {

@@ -51,7 +51,7 @@ export class SenderAttribution {
       this.who = undefined;
       this.former = undefined;
     }
-    return batch.withWho((row) => this.of(log, first + row));
+    return batch.withWho((row) => this.senderOf(log, first + row));
   }
 
   /** Adds events to a log that has only some logins and logouts. See `RecordLog.isExcerpt`. */
@@ -88,7 +88,7 @@ export class SenderAttribution {
     return this.tableOf(log)?.length ?? 0;
   }
 
-  private of(log: number, row: number): SenderView {
+  senderOf(log: number, row: number): SenderView {
     // The file has grown since the first pass.
     if (row >= this.lengthOf(log)) return noSender;
     const who = (this.who ??= this.replay());

@@ -3,28 +3,32 @@ import { atOnce, type Steps } from '../../log/collections/slices';
 import type { Search } from '../../log/search/search';
 import {
   type DiagnosisContext,
+  diagnoseWithoutEvents,
   type Matches,
   SearchDiagnoser,
 } from '../../log/search/searchDiagnosis';
 import { ValueTally } from '../../log/search/valueTally';
+import type { EventTable } from '../../log/table/eventTable';
 import { filterEntries } from '../../sources/fetch/newestEvents';
 import type { Io } from '../io';
 import { formatWhereDiagnosis, isScript } from '../options/whereOption';
 
 type Entries = Parameters<typeof filterEntries>[1];
 
-/** Diagnoses a search that CloudWatch has not filtered by. The events are not kept, so an offer has no count. */
+/** Diagnoses a search that CloudWatch has not answered alone. The events are not kept, so an offer has no count. */
 export class FetchDiagnosis {
   private readonly diagnoser: SearchDiagnoser;
   private readonly tally = new ValueTally();
   /** Whether the search matches an event. Options such as `--text` may still leave that event out, which is no fault of its terms. */
   hasFound = false;
+  private hasEvents = false;
 
   constructor(private readonly where: Search) {
     this.diagnoser = new SearchDiagnoser(where);
   }
 
   observe(entries: Entries): void {
+    this.hasEvents ||= entries.length > 0;
     if (!this.diagnoser.hasDoubts) return;
     function* count(where: Search): Steps<Matches> {
       yield;
@@ -37,6 +41,11 @@ export class FetchDiagnosis {
     this.tally.add({ table, name: context.stream });
   }
 
+  /** Takes spellings from events that were read only to find senders. */
+  noteValues(table: EventTable): void {
+    if (this.diagnoser.hasDoubts) this.tally.add({ table });
+  }
+
   /**
    * @param isWhole whether the whole time range was read
    * @param lacksSenders whether some senders were not looked up
@@ -44,6 +53,7 @@ export class FetchDiagnosis {
    */
   conclude(isWhole: boolean, lacksSenders: boolean, io: Pick<Io, 'status'>): string {
     const { diagnoser, tally } = this;
+    if (!isWhole && !this.hasEvents) return formatWhereDiagnosis(diagnoseWithoutEvents(this.where));
     const tested = isWhole ? 'fetched' : 'too little';
     const context: DiagnosisContext = {
       tested,

@@ -20,7 +20,7 @@ import { listRequestedStreams, retryReporter } from '../connection/connectionOpt
 import type { Io } from '../io';
 import { formatSecond } from '../terminal/moments';
 import type { EventRequest } from './eventRequest';
-import { describeUnsearched } from './searchCommand';
+import { describeUnsearched } from './eventReading';
 import { buildSearchQuery } from './searchOptions';
 import type { KnownStream } from '../../sources/model/logGroup';
 
