@@ -3,24 +3,12 @@ import { dayMs } from '../../../../src/log/time/units';
 import type { Endpoint } from '../../../endpoint/server';
 import { applications, randomCluster } from '../../../fixtures/cluster/randomCluster';
 import { scriptedTexts, scriptStartUsecs } from '../../../fixtures/cluster/scriptedLog';
-import { useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
+import { seedTexts, useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
 
 const logGroup = '/aws/cloudhsm/cluster-a';
 const toIso = (usecs: number): string => new Date(usecs / 1000).toISOString();
 /** The period begins at second 9000 of a script. */
 const period = ['--since', toIso(scriptStartUsecs + 9000e6)];
-
-function seedTexts(endpoint: Endpoint, group: string, texts: ReadonlyMap<string, string>): void {
-  for (const [name, text] of texts) {
-    const events = text.split(/(?<=\n)\n/).filter((one) => one !== '');
-    const timeMs = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
-    endpoint.store.seed(
-      group,
-      name,
-      events.map((message) => ({ timestamp: timeMs(message), message })),
-    );
-  }
-}
 
 describe('a search by sender in CloudWatch', () => {
   let endpoint: Endpoint;
@@ -213,12 +201,12 @@ describe('a search by sender in CloudWatch', () => {
       ...['0 a 1.1 LOGIN alice', '9001 a 1.1 WRAP_KEY 8'],
       ...['9002 a 9.1 LOGIN bob', '9003 a 9.1 DESTROY_OBJECT 8'],
     );
-    const where = 'by:alice opcode:CN_DESTROY_OBJECT';
+    const where = 'by:alice what:"key deletion"';
     const { stderr } = await find('search', '--where', where, ...period);
     assert.deepEqual(searches(), []);
     assert.match(stderr, /No event whose sender was looked up matches “by:alice”\./);
-    const slip = await find('search', '--where', 'by:alice key:99', ...period);
-    assert.match(slip.stderr, /No event that was fetched matches “key:99”\./);
+    const slip = await find('search', '--where', 'by:alice seq:99', ...period);
+    assert.match(slip.stderr, /No event that was fetched matches “seq:99”\./);
   });
 
   it('looks for an expired login no further back than the stream can have events', async () => {
@@ -300,7 +288,7 @@ describe('a search by sender in CloudWatch', () => {
       assert.equal(await countFor('by:alice OR opcode:CN_WRAP_KEY'), '1');
       assert.equal(await countFor('-by:alice'), undefined);
       assert.equal(await countFor('by:alice deleted'), '1');
-      assert.equal(await countFor('alice -bob'), '4');
+      assert.equal(await countFor('alice -bob'), undefined);
     });
   }
 

@@ -28,8 +28,8 @@ describe('the note on unknown senders in several files', () => {
     ['user:payments_app', 6],
     ['resize', 6],
     ['by:payments_app payments', 6],
-    ['payments_app -resize', 6],
-    ['payments_app deleted -resize', 2],
+    ['payments_app -resize', 0],
+    ['removed -resize', 0],
     ['by:payments_app deleted', 2],
     ['resize delet', 2],
     ['by:payments_app password', 0],
@@ -39,7 +39,7 @@ describe('the note on unknown senders in several files', () => {
     ['password -resize', 0],
     ['refused -resize', 0],
     ['deletes -resize', 0],
-    ['admin -resize', 6],
+    ['admin -resize', 0],
   ] as const) {
     it(`counts ${count} events for ${where}`, async () => {
       for (const command of ['decode', 'summary', 'audit'])

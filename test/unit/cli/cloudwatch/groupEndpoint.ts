@@ -57,3 +57,20 @@ export function useGroupEndpoint(
     },
   };
 }
+
+/** Stores the logs of `scriptedTexts`. */
+export function seedTexts(
+  endpoint: Endpoint,
+  group: string,
+  texts: ReadonlyMap<string, string>,
+): void {
+  for (const [name, text] of texts) {
+    const events = text.split(/(?<=\n)\n/).filter((one) => one !== '');
+    const timeMs = (event: string): number => Number(/usecs:(\d+)/.exec(event)?.[1]) / 1000;
+    endpoint.store.seed(
+      group,
+      name,
+      events.map((message) => ({ timestamp: timeMs(message), message })),
+    );
+  }
+}

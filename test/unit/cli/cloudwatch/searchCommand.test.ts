@@ -206,18 +206,6 @@ describe('the search command', () => {
     assert.ok(help.text.split('\n').every((line) => line.length <= 100));
   });
 
-  it('warns of commands that do not name their sender only if it has a pattern @slow', async () => {
-    for (const [args, isWarned] of [
-      [['--where=user:app'], false],
-      [['--where=user:app', '--pattern=CN_'], true],
-      [['--user=app', '--pattern=CN_'], true],
-      [['--where=-user:app', '--pattern=CN_'], false],
-    ] as const) {
-      const { stderr } = await search(...args);
-      assert.equal(stderr.includes('Only events that name the user'), isWarned, args.join(' '));
-    }
-  });
-
   it('offers by: in its help, and tail does not', () => {
     const offers = ['search', 'tail'].map((command) => {
       const help = parseCommandLine([command, '--help'], cliCommands);

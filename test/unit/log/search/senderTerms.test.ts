@@ -20,7 +20,8 @@ describe('a plain word', () => {
     assert.equal(selectNames(words), words);
   });
 
-  it('is no name if it is a number, an outcome, an HSM or a constant', () => {
-    assert.equal(selectNames('262152 0x1d failed ok hsm-a4tz CN_NEW_THING RET_NEW_ERROR'), '');
+  it('can be part of a name if it is a number, an outcome other than failed, or a constant', () => {
+    const words = '2024 0x1d ok error cn_payments RET_NEW_ERROR';
+    assert.equal(selectNames(`${words} failed -FAILED`), words);
   });
 });

@@ -213,7 +213,7 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
   'cloudhsm-logs fetch cluster-likphkxygsn --tail 20 --columns time,hsm,opcode,subject,response':
     async (line, reader) => {
       await lists(20, /^2026-04-17T18:3[89]/)(line, reader);
-      const note = 'Naming the senders needs the whole log';
+      const note = 'Naming the senders may need the whole log';
       assert.ok(!(await reader.run(line)).stderr.includes(note));
       assert.ok((await reader.run(line.replace(/ --columns.*/, ''))).stderr.includes(note));
     },
