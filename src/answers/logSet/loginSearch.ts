@@ -35,6 +35,11 @@ const eventsPerRequest = 50;
 const maxEvents = 10_000;
 const maxPages = 1000;
 
+export interface LoginSearchRequest extends RangeRequest {
+  /** The start of the period that the range is a part of. No earlier event is asked for if the login is later. Unix ms. */
+  readonly periodStartMs: number;
+}
+
 /** A boot of an HSM, as the period shows it. */
 export interface BootStart {
   readonly stream: KnownStream;
@@ -75,7 +80,7 @@ export class LoginSearch {
 
   /** @param earliestMs no login before it matters. By default, the stream has no older event, or the HSM has restarted since */
   constructor(
-    private readonly request: RangeRequest,
+    private readonly request: LoginSearchRequest,
     private readonly boot: BootStart,
     private earliestMs = 0,
   ) {}
@@ -148,7 +153,9 @@ export class LoginSearch {
       );
       // In an unknown order only a whole range shows which login is the last, so the range is kept short.
       if (token === undefined || (from > range.from && !this.isNewestFirst(range))) {
-        range = { from: Math.max(from, startOfRange(to, end)), to };
+        const { periodStartMs } = this.request;
+        const floor = to > periodStartMs ? Math.max(from, periodStartMs) : from;
+        range = { from: Math.max(floor, startOfRange(to, end)), to };
         token = undefined;
       }
       // As a rule, the logins are among the first events.

@@ -79,6 +79,15 @@ describe('the senders that fetch and search show', () => {
     }
   });
 
+  it('asks for no event before the period if the login is in it', async () => {
+    seedScript('0 a 2.1 LOGIN bob', '60 a 1.1 LOGIN alice', '100 a 1.1 WRAP_KEY 8');
+    assert.deepEqual((await show('search', '--key', '8', ...since(50))).names, ['alice']);
+    const starts = endpoint.requests.flatMap(
+      ({ input }) => (input as { startTime?: number }).startTime ?? [],
+    );
+    assert.equal(Math.min(...starts), toMs(50));
+  });
+
   it('skips the many events between two matches @slow', async () => {
     seedScript(
       ...['0 a 1.1 LOGIN alice', '1 a 1.1 DESTROY_OBJECT 8', '2 a 2.1 LOGIN bob', ...work(3, 6000)],
