@@ -164,10 +164,13 @@ describe('the limits that the manual states @slow', () => {
   const check = (args: string, expectation: Expectation) =>
     expectation(`cloudhsm-logs ${args}`, reader);
 
-  it('infers senders from the fetched events that match, and from all in a search by sender', async () => {
+  it('infers senders in fetch and search, whatever selects the events', async () => {
     const theft = `${cluster} --since 2026-04-16T23:00 --until 2026-04-17 --columns opcode,by`;
     await check(`fetch ${theft}`, prints(/^CN_WRAP_KEY +signing_app \(inferred\)$/m));
-    await check(`search ${theft} --opcode wrap_key`, prints(/^CN_WRAP_KEY +-$/m));
+    await check(
+      `search ${theft} --opcode wrap_key`,
+      prints(/^CN_WRAP_KEY +signing_app \(inferred\)$/m),
+    );
     await check(
       `fetch ${theft} --where by:signing_app`,
       prints(/^CN_WRAP_KEY +signing_app \(inferred\)$/m),
