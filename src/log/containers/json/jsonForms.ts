@@ -21,8 +21,9 @@ export type Payload = { readonly value: JsonValue; origin?: RecordOrigin } & (
       /**
        * `message`: events, or a nested container. `packed`: a base64-encoded file, compressed or
        * not. `empty`: a record without messages. `foreign`: an array element in no known form.
+       * `saved`: a message as `--format cloudwatch` wrote it.
        */
-      readonly kind: 'message' | 'packed' | 'certificate' | 'empty' | 'foreign';
+      readonly kind: 'message' | 'saved' | 'packed' | 'certificate' | 'empty' | 'foreign';
     }
   | { readonly kind: 'fields'; readonly event: RebuiltEvent }
   | { readonly kind: 'control'; readonly type: string }
@@ -167,7 +168,10 @@ function logEvent(value: JsonValue): readonly Payload[] {
   const row = readNamedValues(value);
   const isEvent = besideMessage.some((name) => row.has(name));
   const message = row.get('@message') ?? (isEvent ? row.get('message') : undefined);
-  return message === undefined ? [] : asMessages([message], originBeside([message], row));
+  if (message === undefined) return [];
+  const isSaved = row.has('saved') && row.has('logGroupName') && message.type === 'string';
+  const origin = originBeside([message], row);
+  return [{ kind: isSaved ? 'saved' : 'message', value: message, origin }];
 }
 
 /** Reads the origin from the members next to the messages. */

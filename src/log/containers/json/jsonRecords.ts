@@ -200,6 +200,10 @@ class JsonRecords extends RecordReader {
       case 'message':
         this.emitMessage(value, origin);
         break;
+      case 'saved':
+        this.takenMiddles += countOf(middle, value.sourceText);
+        this.output.savedMessage(value.string ?? '', value.location, origin);
+        break;
       case 'packed':
         this.output.unwrapBase64(value.string ?? '', value.location);
         break;

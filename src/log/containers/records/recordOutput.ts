@@ -11,18 +11,9 @@ import { strayStart } from '../notes/foreignTextBuffer';
 import { utf8Length } from '../../syntax/byteText';
 import { expandRuns, type RecordRun } from './recordRun';
 import { unescapeEvent } from './escapedEvents';
-import { hasHsmId } from '../../syntax/hsmId';
-import { tryParseJson } from '../json/parsedJson';
-import { hasEventTrace } from '../notes/eventTraces';
 
 /** Nesting limit for containers, more than any service produces. */
 const maxDepth = 4;
-
-/** In an HSM's stream, broken JSON without a trace of events is stray text, as in the log group. It is no damage to the file. */
-function mayBeNested(text: string, { stream = '' }: RecordOrigin): boolean {
-  if (!/^\s*[[{]/.test(text)) return false;
-  return !hasHsmId(stream) || hasEventTrace(text) || tryParseJson(text) !== undefined;
-}
 
 /** Turns a record's payload (a message, packed bytes or a rebuilt event) into events and notes. */
 export class RecordOutput {
@@ -60,7 +51,7 @@ export class RecordOutput {
     // Some collectors turn LF into CR. If both occur, CR is just text.
     const text = lines.includes('\n') ? lines : lines.replaceAll('\r', '\n');
     const parts = Array.from(splitSegments(text));
-    if (parts.every(({ kind }) => kind === 'between') && mayBeNested(text, origin)) {
+    if (parts.every(({ kind }) => kind === 'between') && /^\s*[[{]/.test(text)) {
       this.unwrapNested(new TextEncoder().encode(text), location, origin);
       return;
     }
@@ -76,6 +67,16 @@ export class RecordOutput {
       }
     }
     if (text === '') this.foreign('', 0, location);
+  }
+
+  /** Emits a message as it is read from a log group, where nothing in it is unescaped or unwrapped. */
+  savedMessage(text: string, location: SourceLocation | undefined, origin: RecordOrigin): void {
+    const parts = Array.from(splitSegments(text));
+    if (parts.every(({ kind }) => kind === 'between'))
+      this.foreign(text.trim(), undefined, location, origin);
+    for (const { kind, start, end } of parts)
+      if (kind !== 'between')
+        this.event(kind, text.slice(contentStart(text, start, end), end), location, origin);
   }
 
   event(
@@ -167,7 +168,6 @@ export class RecordOutput {
       this.reportDamage('deep', bytes.length, noteLocation);
       return;
     }
-    const { stream } = origin;
     const sink: ContainerSink = {
       event: (event) => {
         this.event(event.kind, event.message, location, mergeOrigins(event, origin));
@@ -177,8 +177,7 @@ export class RecordOutput {
         // Mark these bytes as reported, so the outer record does not count them as lost.
         if (note.kind === 'foreign' || (note.kind === 'damaged' && (note.lost ?? 0) > 0))
           this.markEmitted(noteLocation);
-        const own =
-          note.kind === 'foreign' ? { ...(stream && { stream }), ...note, whole: undefined } : note;
+        const own = note.kind === 'foreign' ? { ...note, whole: undefined } : note;
         this.sink.note(own.kind === 'blank' ? own : { ...own, location: noteLocation });
       },
     };

@@ -62,7 +62,7 @@ export class SplitEvents {
 
   private pass(text: string, location: SourceLocation | undefined, origin: RecordOrigin): void {
     // A field without a preceding time is not an event.
-    if (isFieldAlone(text)) this.output.foreign(text.trim(), undefined, location, origin);
+    if (isFieldAlone(text)) this.output.foreign(text.trim(), undefined, location);
     else this.output.message(text, location, origin);
   }
 
