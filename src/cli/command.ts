@@ -64,7 +64,7 @@ export interface CliCommand {
 
 /** What a file in `--format cloudwatch` was saved from. */
 export interface SavedScope {
-  /** `matches`, or else `all` or `period`, followed by the streams if some were chosen. */
+  /** `matches`, `all`, or the options that chose a part of the log, such as `since=7d tail=20`. */
   readonly saved: string;
   readonly logGroupName: string;
 }

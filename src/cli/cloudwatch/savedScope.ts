@@ -4,12 +4,12 @@ import { searchOptions } from './searchOptions';
 
 /** What `--format cloudwatch` saves with these arguments. */
 export function findSavedScope(args: CommandArgs): SavedScope {
-  const isGiven = (option: string): boolean => args.values[option] !== undefined;
-  const isSelection = [...Object.keys(searchOptions), 'limit', 'tail'].some(isGiven);
-  const period = ['since', 'until'].some(isGiven) ? 'period' : 'all';
-  const streams = stringValues(args, 'stream').toSorted().map(encodeURIComponent);
+  const isSearch = Object.keys(searchOptions).some((option) => args.values[option] !== undefined);
+  const selection = ['since', 'until', 'stream', 'limit', 'tail'].flatMap((option) =>
+    stringValues(args, option).map((value) => `${option}=${encodeURIComponent(value)}`),
+  );
   return {
-    saved: isSelection ? 'matches' : [period, ...streams].join(' '),
+    saved: isSearch ? 'matches' : selection.toSorted().join(' ') || 'all',
     logGroupName: parseGroupOperand(args.operands[0] ?? '').logGroup,
   };
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { logGroup } from '../../../fixtures/containers/storedEvents';
 import { loginText } from '../../../fixtures/loginText';
@@ -56,6 +56,11 @@ describe('--format cloudwatch @slow', () => {
         insert(first, 4, '{"a":1}', '{"cut": [2', '[INFO] started');
         insert(first, 0, 'hello', '{broken');
       },
+      'with stray words beside an event': () => {
+        rewrite(first, 2, (message) => `hello\n${message}`);
+        rewrite(first, 4, (message) => `${message}hello\n`);
+        rewrite(second, 4, (message) => `${message}\nhello\n`);
+      },
       'with two events in a message, and CRLF': () => {
         const [next] = group.streams.get(first)!.splice(4, 1);
         rewrite(first, 3, (message) => `${message}\n${next!.message}`);
@@ -88,6 +93,36 @@ describe('--format cloudwatch @slow', () => {
         assert.equal((await runOnDisk(['verify', file, '--against', checkpoint])).code, 1);
       });
     }
+
+    it('with a message that quotes a record of another HSM', async () => {
+      const { message } = group.streams.get(second)![30]!;
+      insert(first, 4, JSON.stringify({ logStreamName: second, message }));
+      group.goTo(5);
+      await save();
+      for (const log of [[file], [logGroup, '--no-cloudtrail']])
+        assert.match(String(await audit(...log)), /^2,.*hsm-a+ could not be fully audited/);
+      const { stdout } = await runOnDisk(['verify', logGroup, '--against', file]);
+      assert.match(stdout, /Events: 30 same\./);
+    });
+  });
+
+  it('leaves nested records in other exports to be unwrapped', async () => {
+    const records = group.streams
+      .get(first)!
+      .slice(0, 2)
+      .map((event) => {
+        const record = { messageType: 'DATA_MESSAGE', logStream: first, logEvents: [event] };
+        return JSON.stringify({
+          awslogs: { data: gzipSync(JSON.stringify(record)).toString('base64') },
+        });
+      });
+    const own = JSON.stringify({ logStreamName: first, ...group.streams.get(first)![2] });
+    const decode = (message: string): Promise<Outcome> => {
+      writeFileSync(file, `${own}\n${JSON.stringify({ logStreamName: first, message })}\n`);
+      return runOnDisk(['decode', file, '--format', 'ndjson']);
+    };
+    assert.equal((await decode(records.join('\n'))).stdout.trim().split('\n').length, 3);
+    assert.equal((await decode(records[0]!.slice(0, -40))).code, 2);
   });
 
   it('writes each message unchanged, on a line without control characters', async () => {
@@ -99,7 +134,7 @@ describe('--format cloudwatch @slow', () => {
       const { stdout } = await runOnDisk(args);
       assert.match(stdout, /^[ -~]+\n$/);
       assert.deepEqual(JSON.parse(stdout), {
-        saved: 'matches',
+        saved: command[0] === 'fetch' ? 'limit=1' : 'limit=1 since=10d',
         logGroupName: logGroup,
         logStreamName: first,
         timestamp,
@@ -121,7 +156,9 @@ describe('--format cloudwatch @slow', () => {
 
     for (const [earlier, later] of [
       ['fetch', 'fetch'],
-      ['fetch --since 3d', 'fetch --since 2d'],
+      ['fetch --since 3d', 'fetch --since 3d'],
+      ['fetch --tail 4', 'fetch --tail 4'],
+      ['fetch --since 2d', 'fetch --since 4d'],
       [`fetch --since 3d --stream ${first}`, 'fetch'],
       [`fetch --stream ${first} --stream ${second}`, `fetch --stream ${second} --stream ${first}`],
       [search, emptySearch],
@@ -154,6 +191,42 @@ describe('--format cloudwatch @slow', () => {
       await save(`fetch --since 3d --stream ${first}`);
       await assertKept(`fetch --since 3d --stream ${second}`);
       await assertKept(`fetch --since 1m --stream ${first}`);
+    });
+
+    for (const part of ['--until 2d', '--tail 20', '--limit 20']) {
+      it(`keeps the file of “fetch ${part}” from whatever lacks some of its events`, async () => {
+        await save(`fetch ${part}`);
+        for (const line of [emptySearch, 'fetch --since 1d', 'fetch --tail 2'])
+          await assertKept(line);
+        group.goTo(13);
+        await assertKept('fetch');
+      });
+    }
+
+    it('replaces its own whole log, although events have expired', async () => {
+      await save();
+      group.goTo(13);
+      assert.equal((await save()).code, 0);
+      assert.doesNotMatch(readFileSync(file, 'utf8'), /Time: 03\/01/);
+    });
+
+    it('keeps a log that was appended to matches', async () => {
+      await save(search);
+      const matches = readFileSync(file, 'utf8');
+      for (const format of ['cloudwatch', 'raw']) {
+        const { stdout } = await runOnDisk(['fetch', logGroup, '--format', format]);
+        writeFileSync(file, matches + stdout);
+        await assertKept(emptySearch);
+        appendFileSync(file, matches);
+        await assertKept(emptySearch);
+      }
+    });
+
+    it('keeps decoded events', async () => {
+      for (const format of ['ndjson', 'csv']) {
+        await save(`fetch --format ${format}`);
+        await assertKept(emptySearch);
+      }
     });
 
     it('keeps the log of another cluster, saved or raw', async () => {
