@@ -11,8 +11,10 @@ const maxSearchedLength = 1 << 24;
 export function watchPart(truncation: TruncationWatch, { log, rest, isInPlace }: LogPart): void {
   const isRegular = rest.places === 0 && findIrregularEvents(log.table).next().done === true;
   const text = readFromRow(log, isRegular ? log.length - 1 : -1, isInPlace);
-  // A container takes its stray text out.
-  const strays = isInPlace ? [] : rest.texts.filter((one) => one.text.includes(truncationClue));
+  // A container takes its stray text out. Text with a stream is the message of a whole record.
+  const strays = isInPlace
+    ? []
+    : rest.texts.filter((one) => one.stream === undefined && one.text.includes(truncationClue));
   for (const one of strays) if (one.before < log.length) truncation.add(`${one.text}\n`);
   truncation.add(text);
   for (const one of strays) if (one.before >= log.length) truncation.add(`\n${one.text}\n`);

@@ -42,10 +42,15 @@ const cutForms: Record<string, (log: string) => Content> = {
   'with CRLF': (log) => `${cutLong(log)}\n`.replaceAll('\n', '\r\n'),
   'before a prompt': (log) => `${cutLong(log)}\nsh-5.2$ date\nMon Mar  2 09:00:00 UTC 2026\n`,
   'before a prompt on the same line': (log) => `${cutLong(log)}[root@pay-1 ~]# `,
+  'before the prompt of fish': (log) => `${cutLong(log)}⏎\nops@mac ~> \n`,
+  'before the prompt of Oh My Zsh': (log) => `${cutLong(log)}➜  logs git:(main) ✗ \n`,
+  'before further commands': (log) =>
+    `${cutLong(log)}\n${'[09:14:02] ops@pay-1:~$ ls\r\n  a.log\r\n\r\n'.repeat(9)}`,
   'before a prompt of two lines': (log) => `${cutLong(log)}\n\n~/logs on main\n→ \n`,
   'with --output text': (log) => `${cutLong(log)}\t\tSuccess\nCLOUDWATCHOUTPUTCONFIG\t\tFalse\n`,
   'in JSON': (log) => invocation(cutLong(log)),
   'in JSON on one line': (log) => invocation(cutShort(log), 0),
+  'in JSON as its first member': (log) => JSON.stringify({ StandardOutputContent: cutLong(log) }),
   'in a JSON string': (log) => `${JSON.stringify(cutLong(log))}\n`,
   gzipped: (log) => gzipSync(cutLong(log)),
   'in UTF-16': (log) => Buffer.from(`\ufeff${cutLong(log)}\r\n`, 'utf16le'),
@@ -123,6 +128,29 @@ describe('text that only quotes the mark of Systems Manager', () => {
       (name, at) => `2026-03-02T08:00:0${at}Z,0x${at},CN_LOGIN,0:HSM Return: SUCCESS,${name}\n`,
     );
     await assertCut(false, `Time,Sequence No,Opcode,Response,User Name\n${rows.join('')}`);
+  });
+
+  for (const text of [
+    `login refused for user ${mark}$ from 10.0.0.1`,
+    `login refused for user ${mark}#`,
+    `ssm result {"StandardOutputContent":"abc${mark}"}`,
+    `ssm result {"Status":"Success","Output":"abc${mark}"}`,
+    `got "${mark}" OutputFormat: text`,
+    `got done${mark}\nINFO app[1]: queue> 3`,
+  ])
+    it(`does not count if records follow ${JSON.stringify(text)}`, async () => {
+      const before = `${clientLog(3)}${clientRecord({ level: 'INFO', message: text })}\n`;
+      for (const lines of [1, 30]) await assertCut(false, before + clientLog(lines));
+    });
+
+  it('does not count as the message of a record in an export', async () => {
+    const events = auditLog(6).trimEnd().split('\n\n');
+    for (const at of [3, events.length]) {
+      const rows = events
+        .toSpliced(at, 0, mark)
+        .map((text) => `${JSON.stringify({ logStreamName: 'hsm-aaaaaaaaaaa', message: text })}\n`);
+      await assertCut(false, rows.join(''));
+    }
   });
 
   it('does not count within a client log, or in a whole record at its end', async () => {
