@@ -19,13 +19,15 @@ const cutNumber = new RegExp(
   [
     // The text of a response follows only a whole number.
     String.raw`(?=0x)(?<=(?:${beforeEightDigits}) )${startOfEightDigits}(?!\w| ?: )`,
-    String.raw`(?=0\s*$)(?<=(?:${beforeEightDigits}) )0`,
+    String.raw`(?=0\s*$)(?<=Internal error code: )0`,
     // Client SDK 3 prints at least two digits: `Cfm3LoginHSM returned: 0xa3`
-    String.raw`(?=0)(?<=Cfm\w{1,64}(?:\(\))? returned:? )0(?:x[\da-f])?(?=\s*$)`,
+    String.raw`(?=0)(?<=Cfm\w{1,64}(?:\(\))? returned:? )0x[1-9a-f](?=(?:\.{3})?\s*$)`,
     // No program pads a code to five or seven digits.
     String.raw`\b0x00000(?:[\da-f]{2})?(?=\s*$)`,
     // Before the sign of a cut
-    String.raw`${shortCode}(?=(?:…|\.{3})\s*$|${truncationMark})`,
+    String.raw`${shortCode}(?=…\s*$|${truncationMark})`,
+    // Three dots end messages of progress too, so they count only after a padded code.
+    String.raw`\b0x0[\da-f]{0,6}(?=\.{3}\s*$)`,
   ].join('|'),
   'i',
 );
@@ -35,7 +37,7 @@ const beforePagerSign = new RegExp(String.raw`${shortCode}(?=>\s*$)`, 'i');
 /** Finds a number that has lost its last digits, or may have. It need not be a code. */
 export function findCutNumber(line: string): RegExpExecArray | undefined {
   const paged = beforePagerSign.exec(line);
-  // As in `<Result rv=0x30>`
-  const closesBracket = paged !== null && line.split('<').length >= line.split('>').length;
+  // As in `<Result rv=0x30>`. An arrow closes nothing.
+  const closesBracket = paged !== null && line.split('<').length >= line.split(/(?<![-=])>/).length;
   return cutNumber.exec(line) ?? (closesBracket ? undefined : (paged ?? undefined));
 }

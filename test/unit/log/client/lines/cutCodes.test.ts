@@ -28,11 +28,11 @@ const unpadded = [
   ['Received error from Server. Response Code: 163', 163],
   ['C_Login gave CKR_SESSION_READ_ONLY_EXISTS', 0xb7],
 ] as const;
-const signs = ['>', '…', '...', '--output truncated--'];
+const signs = ['>', '…', '--output truncated--'];
 
 describe('a code that is cut', () => {
   for (const [lines, ends] of [
-    [padded, ['', '\r', ...signs]],
+    [padded, ['', '\r', '...', ...signs]],
     [unpadded, signs],
   ] as const)
     for (const [line, code] of lines)
@@ -41,13 +41,19 @@ describe('a code that is cut', () => {
         for (let length = 1; length < line.length; length++)
           for (const end of ends) {
             const cut = line.slice(0, length) + end;
-            // `0x30` is a whole code too.
-            if (/0x30?\s*$/.test(cut)) continue;
+            // These are whole codes too.
+            if (/(?:0x30?|(?:state|returned:) 0)(?:\.{3})?\s*$/.test(cut)) continue;
             for (const found of codesOf(cut)) assert.equal(found ?? code, code, cut);
           }
       });
 
-  for (const line of ['C_Login failed, returning 0x000000', 'Cfm3LoginHSM returned: 0xa>'])
+  for (const line of [
+    'C_Login failed, returning 0x000000',
+    'Cfm3LoginHSM returned: 0xa>',
+    'C_Login error rv=0x000000>',
+    'C_Login failed rv=0x000001...',
+    'C_Sign => failed rv=0x10>',
+  ])
     it(`leaves “${line}” a failure, and asks for the whole line`, () => {
       const advice = /cut or wrapped within its code.*Copy the whole line/;
       assert.equal(failuresIn([line]).length, 1);
@@ -56,7 +62,7 @@ describe('a code that is cut', () => {
     });
 
   it('is neither a success nor a failure if only zeros are left', () => {
-    for (const line of ['Cfm3LoginHSM returned: 0x0', 'Node id 0 and err state 0x000000>'])
+    for (const line of ['Cfm3LoginHSM returned: 0x0>', 'Node id 0 and err state 0x000000>'])
       assert.equal(clientOutcome(decodeClientLine(line)), 'unknown', line);
   });
 
@@ -73,7 +79,18 @@ describe('a whole code', () => {
     ['C_Login failed, returning 0x000000a0>', 0xa0],
     ['sign failed with <Result rv=0x30>', 0x30],
     ['C_Sign failed rv=0x30, retry 1 of 3...', 0x30],
+    ['Result => <Err rv=0x30>', 0x30],
+    ['-> <Result rv=0x30>', 0x30],
+    ['C_Login failed rv=0xa0...', 0xa0],
+    ['retry after CKR_SESSION_READ_ONLY...', 0xb5],
     ['C_Finalize: rv = 0x00', 0],
+    ['C_Login returned CKR_OK (failedAttempts=0)', 0],
+    ['C_Login rv=0x00 failed_logins=0', 0],
+    ['self-test: 12 passed, 0 failed, last rv = 0x00', 0],
+    ['Cfm3Initialize() returned 0', 0],
+    ['Cfm3LoginHSM returned: 0x0', 0],
+    ['Node id 0 status: 0', 0],
+    ['Cfm3GenerateSymmetricKey returned: 0x00 : HSM Return: SUCCESS label=failed-payments', 0],
     ['Cfm3LoginHSM returned: 0x00 : HSM Return: SUCCESS', 0],
   ] as const)
     it(`stays in “${line}”`, () => assert.deepEqual(codesOf(line), [code]));
@@ -82,6 +99,8 @@ describe('a whole code', () => {
 describe('a line that says “failed”', () => {
   for (const line of [
     'C_Sign failed rv=0x00',
+    'slot 0 failed: Cfm3Initialize() returned 0',
+    'status=failed rv=0x00',
     'C_Initialize gave CKR_OK, and then C_OpenSession FAILED',
     'C_Initialize gave CKR_OK, and then C_Sign failed, returning 0x80000fff',
   ])
