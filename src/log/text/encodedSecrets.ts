@@ -12,13 +12,21 @@ const padding = String.raw`(?:=|%3[Dd]|\\{1,8}u003[Dd])`;
 export const encodedBytes = [
   String.raw`(?:(?!${padding})${base64}|[_-]){20,}${padding}{1,2}(?![\w=]|(?<!==)\\{0,3}["']\w)`,
   `${base64}{128,}`,
+  // A private X25519 or Ed25519 key has 48 bytes, which need no padding.
+  `MC4CAQAwBQYDK2V${base64}+`,
   String.raw`(?:0x)?[\dA-Fa-f]{32,}(?![A-Za-z\d])`,
 ].join('|');
-/** How a public key begins in DER: a length, and then its algorithm. A private key has a version between the two. */
+/** How a public key begins in DER: a length, and then its algorithm or modulus. A private key has a version between the two. */
 export const publicKeyStart = [
   // RSA, in Base64 and in hexadecimal
   'MII...ANBgkqhkiG',
   '3082....300d0609',
+  // RSA in PKCS #1
+  'MII..[AQgw]KC',
+  '3082....0282',
+  // X25519 and Ed25519
+  'MCowBQYDK2V',
+  '302a300506032b65',
   // Elliptic curves: 256 or 384 bits, 521 bits, and all in hexadecimal
   'M[FH].wE.YHKoZI',
   'MIGbMBAGByqG',

@@ -87,6 +87,7 @@ const masked = [
   `{"Plaintext":"«${token}+/Ab3w==»","slot":1}`,
   `NEXT_PUBLIC_AES_KEY=«${key}»`,
   `Bearer «Jwt${token}${token}»`,
+  'Bearer «JwtSuperSecretPassword»',
   // A key on P-256 has 138 bytes in PKCS #8, which need no padding.
   `privateKey=«${token.repeat(11)}Ab3wAb3w»`,
 ];
@@ -188,6 +189,7 @@ const unchanged = [
   ...['wrappingKey=OrdersAes256WrappingKeyV2', `masterKey=mrk-${key}`, `masterKeyId=${key}`],
   ...[`metadataKey=${key}`, `publicEncryptionKey=${key}`, `pub_wrapping_key=${key}`],
   ...[`plaintextSha256=${key}`, 'Bearer JwtAuthenticationProvider failed'],
+  ...[`sha256OfPlaintext=${key}`, `encryptionKey=${key}.pem`, 'Bearer JwtAuthenticationFilter'],
 ];
 
 function assertMasks(marked: string): void {
@@ -212,6 +214,8 @@ describe('a token, an API key, a cookie or the value of a key', () => {
   it('is no public key after wrappingKey, but any key after privateKey', () => {
     const pairs = [
       generateKeyPairSync('rsa', { modulusLength: 2048 }),
+      generateKeyPairSync('x25519'),
+      generateKeyPairSync('ed25519'),
       ...['P-256', 'P-384', 'P-521', 'secp256k1'].map((namedCurve) =>
         generateKeyPairSync('ec', { namedCurve }),
       ),
@@ -224,6 +228,15 @@ describe('a token, an API key, a cookie or the value of a key', () => {
         assertMasks(`wrappingKey=«${secret}»`);
         assertMasks(`privateKey=«${shown}»`);
       }
+  });
+
+  it('is only the private key of a pair in PKCS #1', () => {
+    const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+    const form = { type: 'pkcs1', format: 'der' } as const;
+    for (const encoding of ['base64', 'hex'] as const) {
+      assertMasks(`wrappingKey=${publicKey.export(form).toString(encoding)} dataKey=«${key}»`);
+      assertMasks(`wrappingKey=«${privateKey.export(form).toString(encoding)}»`);
+    }
   });
 
   for (const empty of emptyTokens)
