@@ -19,7 +19,7 @@ import { ifMissing, readWholeText, type CacheFiles } from '../cache/cacheFiles';
 import type { StreamCache } from '../cache/streamCache';
 import { allTime } from '../model/timeRange';
 import type { MsRange } from '../../log/time/units';
-import { countShortfall } from './tallies';
+import { countShortfall, withoutStart } from './tallies';
 
 /** Events that only the damaged or missing segments of a stream had. */
 export interface ArchiveLoss {
@@ -49,7 +49,7 @@ export async function findLoss(
   let events = [...lostBySegment.values()].reduce((sum, lost) => sum + lost, 0);
   for (const name of names) {
     const shortfall = await countShortfall(cache, name);
-    if (shortfall > 0) ids.push(name);
+    if (shortfall > 0) ids.push(withoutStart(name));
     // A tally has counted the events of damaged segments too.
     events = Math.max(events, shortfall);
   }

@@ -5,12 +5,12 @@
  * grows, so a lower count in a later run is a loss.
  */
 import * as path from 'node:path';
-import { type CacheFiles, createMarker } from '../cache/cacheFiles';
+import { type CacheFiles, createMarker, ifMissing } from '../cache/cacheFiles';
 import { setAsideSuffix } from '../cache/segment';
 import type { StreamCache } from '../cache/streamCache';
 import { endOfTimeMs } from '../model/timeRange';
 
-const tallyName = /^held-(\d+)-before-(\d+)/;
+const tallyName = /^held-(\d+)-before-(\d+)(?:-from-(\d+))?/;
 
 export interface Tallies {
   /** The names of those that have not shown a loss. */
@@ -30,9 +30,33 @@ export async function readTallies(files: CacheFiles, folder: string): Promise<Ta
 
 /** How many of the events that a tally counted are missing. 0 for any other file. */
 export async function countShortfall(cache: StreamCache, name: string): Promise<number> {
-  const [, events, before] = tallyName.exec(name) ?? [];
+  const [, events, before, from = 0] = tallyName.exec(name) ?? [];
   if (events === undefined) return 0;
-  return Math.max(0, Number(events) - (await cache.count({ from: 0, to: Number(before) })));
+  const counted = { from: Number(from), to: Number(before) };
+  return Math.max(0, Number(events) - (await cache.count(counted)));
+}
+
+/**
+ * Gives tallies a start before their folder is merged, so that the older events of another cannot make up for a loss.
+ * @param names the folder's files, listed before its segments
+ */
+export async function limitTallies(
+  files: CacheFiles,
+  folder: string,
+  names: readonly string[],
+  fromMs: number,
+): Promise<void> {
+  for (const name of names.filter((one) => tallyName.test(one) && one === withoutStart(one))) {
+    const limited = name.replace(tallyName, `$&-from-${Math.floor(fromMs)}`);
+    await files
+      .rename(path.join(folder, name), path.join(folder, limited))
+      .catch(ifMissing(undefined));
+  }
+}
+
+/** The name that a tally had before a merge, by which a review knows its loss. */
+export function withoutStart(name: string): string {
+  return name.replace(/-from-\d+/, '');
 }
 
 /** Replaces the earlier tallies of a stream that is up to date. Those that show a loss are set aside. */

@@ -14,7 +14,7 @@ import { accountOf } from '../model/arn';
 import type { LogStream } from '../model/logGroup';
 import { allTime, mergeRanges, subtractRanges } from '../model/timeRange';
 import { expiryFile, readExpiry } from './expiry';
-import { readTallies } from './tallies';
+import { limitTallies, readTallies } from './tallies';
 
 /** The folders of one stream. The first takes the files of the others. */
 export type Twins = readonly [LabelledFolder, ...LabelledFolder[]];
@@ -61,7 +61,7 @@ export async function mergeTwins(
   return { label, expiredBeforeMs };
 }
 
-/** Finds the times that had expired before any of the folders was filled with them. Unix ms. */
+/** Finds the times that had expired before any of the folders was filled with them, Unix ms. Keeps their losses visible. */
 async function compareReadings(
   directory: DirectoryOptions,
   twins: Twins,
@@ -78,13 +78,16 @@ async function compareReadings(
   let latestStartMs = 0;
   let expiredBeforeMs = 0;
   for (const [at, [name]] of twins.entries()) {
+    const names = await files.list(path.join(folder, name));
     const cache = await new CacheDirectory(directory).peek(name);
+    // A damaged file is reported when the stream is opened.
+    const firstEventMs = (await cache.firstTimeMs().catch(() => 0)) ?? Infinity;
+    const firstKept = expiries[at]?.firstKept ?? 0;
+    await limitTallies(files, cache.folder, names, Math.min(firstEventMs, firstKept));
     const readings = cache.listSegments().map(({ readAtMs }) => readAtMs);
     if (readings.length === 0) continue;
     const keptFromMs = Math.floor(Math.min(...readings) - shortestMs);
-    // A damaged file is reported when the stream is opened.
-    const firstEventMs = (await cache.firstTimeMs().catch(() => 0)) ?? Infinity;
-    const startMs = Math.min(firstEventMs, Math.max(expiries[at]?.firstKept ?? 0, keptFromMs));
+    const startMs = Math.min(firstEventMs, Math.max(firstKept, keptFromMs));
     const markers = await readLapseMarkers(files, cache.folder);
     const unread = findUnreadTimes({ cache, ...(await readTallies(files, cache.folder)) });
     marked.push(...markers);

@@ -185,6 +185,27 @@ describe('a cache that is filled through two endpoints @slow', () => {
       });
     }
 
+    for (const isKnown of [false, true]) {
+      it(`lets older events hide no ${isKnown ? 'known' : 'new'} loss of the other part`, async () => {
+        let loss: string | undefined;
+        const findLoss = ({ stdout }: Outcome) => /not-audited-\w+/.exec(stdout)?.[0];
+        // The later part loses its oldest files, whose last days the earlier one lacks.
+        await fillApart([9, 18, 27], async () => {
+          await group.fillCache([29, 39], ...vpc);
+          const oldest = globSync(group.pathOf('cache', cacheFolder, '*', '0_*.index'));
+          for (const index of oldest) {
+            const [id] = /[\da-f-]{36}(?=\.index$)/.exec(index)!;
+            for (const file of [index, path.join(index, '..', `${id}.text`)])
+              rmSync(file, { force: true });
+          }
+          if (isKnown) loss = findLoss(await audit(...vpc));
+        });
+        for (const outcome of [await decodeFolder(), await decode(...vpc), await decode()])
+          assert.equal(outcome.code, 2, outcome.stderr);
+        if (isKnown) assert.ok(loss && (await audit(...vpc)).stdout.includes(loss));
+      });
+    }
+
     it('keeps both texts of an event that was edited between the two', async () => {
       await fillApart([5], () => {
         group.edit(first, 2);
