@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cpSync, globSync, rmSync, statSync } from 'node:fs';
+import { cpSync, globSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { diskDirectory } from '../../../../src/sources/cache/cacheDirectory';
 import { EventArchive } from '../../../../src/sources/archive/eventArchive';
@@ -75,6 +75,15 @@ describe('a cache that is filled through two endpoints @slow', () => {
       const outcome = await decode(...args);
       assert.deepEqual([countLines(outcome), outcome.stderr], [25 * 6, '']);
     }
+    assert.equal(listFolders().length, hsms.length);
+  });
+
+  it('writes a damaged label again through the new endpoint', async () => {
+    await group.fillCache([9]);
+    await group.fillCache([18], ...vpc);
+    writeFileSync(group.pathOf('cache', cacheFolder, listFolders()[0]!), '{');
+    const outcome = await decode(...vpc);
+    assert.deepEqual([outcome.code, countLines(outcome)], [0, 18 * 6]);
     assert.equal(listFolders().length, hsms.length);
   });
 
