@@ -6,6 +6,7 @@ import { EventArchive } from '../../../../src/sources/archive/eventArchive';
 import { groupTwins, mergeTwins } from '../../../../src/sources/archive/twinFolders';
 import { cacheFolder } from '../../../../src/sources/files/pathNames';
 import { logGroup } from '../../../fixtures/containers/storedEvents';
+import { zipOf } from '../../../fixtures/archives';
 import { ExpiringGroup, hsms } from '../../cli/audit/expiringGroup';
 import { type Outcome, runOnDisk } from '../../cli/fakeIo';
 import { faultyDisk } from './faultyDisk';
@@ -214,6 +215,19 @@ describe('a cache that is filled through two endpoints @slow', () => {
         if (isKnown) assert.ok(loss && (await audit(...vpc)).stdout.includes(loss));
       });
     }
+
+    it('knows a backup from before the merge', async () => {
+      addReleasedParts();
+      const members = listFolders().map((label) => [
+        `${cacheFolder}/${label.replace(path.sep, '/')}`,
+        '{}',
+      ]);
+      writeFileSync(group.pathOf('cache', 'backup.zip'), zipOf(Object.fromEntries(members)));
+      await group.fillCache([20]);
+      const { code, stderr } = await decodeFolder();
+      assert.deepEqual([code, listFolders().length], [0, hsms.length], stderr);
+      assert.match(stderr, /backup\.zip\S* was not read/);
+    });
 
     it('keeps both texts of an event that was edited between the two', async () => {
       await fillApart([5], () => {
