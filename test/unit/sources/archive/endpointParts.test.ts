@@ -218,10 +218,9 @@ describe('a cache that is filled through two endpoints @slow', () => {
 
     it('knows a backup from before the merge', async () => {
       addReleasedParts();
-      const members = listFolders().map((label) => [
-        `${cacheFolder}/${label.replace(path.sep, '/')}`,
-        '{}',
-      ]);
+      const members = listFolders().map(
+        (label) => [`${cacheFolder}/${label.replace(path.sep, '/')}`, '{}'] as const,
+      );
       writeFileSync(group.pathOf('cache', 'backup.zip'), zipOf(Object.fromEntries(members)));
       await group.fillCache([20]);
       const { code, stderr } = await decodeFolder();
