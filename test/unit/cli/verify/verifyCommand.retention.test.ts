@@ -80,6 +80,32 @@ describe('what counts as expired in a log group @slow', () => {
       assert.match(stdout, /^Events: 72 same, 18 missing, 6 expired\.$/m);
     });
 
+    it('is not a deleted stream that the first run of a cache after a raise misses', async () => {
+      replaceFirstHsm();
+      await group.fillCache([9, 13]);
+      group.retentionDays = 365;
+      group.goTo(30, 3);
+      deleteFirstStream();
+      await exportEvidence('--cache', group.pathOf('cache'));
+      for (const reference of [
+        `${evidence}/checkpoint.json`,
+        await writeCheckpoint(group.pathOf('cache')),
+      ])
+        assert.match((await verify(reference)).stdout, /^Events: 72 same, 18 missing, 6 expired/m);
+    });
+
+    it('is not a deleted stream of a cache, if another has taken its name', async () => {
+      replaceFirstHsm();
+      await group.fillCache([9, 13]);
+      group.retentionDays = 365;
+      group.goTo(30, 3);
+      deleteFirstStream();
+      const { store } = group.endpoint;
+      store.createStream(store.group(logGroup), first, Date.now());
+      const { stdout } = await verify(await writeCheckpoint(group.pathOf('cache')));
+      assert.match(stdout, /^Events: 72 same, 18 missing, 6 expired\.$/m);
+    });
+
     it('is no event of the previous checkpoint, whatever a cache says', async () => {
       await group.fillCache([9, 18]);
       group.retentionDays = 365;

@@ -25,6 +25,7 @@ describe('what was read of a log group, when a later reading fails', () => {
   let source: LogSource;
   let nowMs: number;
   let account: string;
+  let streamName: string;
   let retentionDays: number | undefined;
   let isClusterListed: boolean;
   let records: { readonly eventName: string; readonly eventSource: string }[];
@@ -59,7 +60,7 @@ describe('what was read of a log group, when a later reading fails', () => {
       health: () => Promise.resolve(health),
       settings: () => answer('settings', { retentionDays }),
       async *streams() {
-        yield await answer('streams', { items: [{ name: 'hsm-a', arn: arnIn(account) }] });
+        yield await answer('streams', { items: [{ name: streamName, arn: arnIn(account) }] });
       },
     } as unknown as LogSource;
   }
@@ -97,6 +98,7 @@ describe('what was read of a log group, when a later reading fails', () => {
     source = createSource();
     nowMs = Date.UTC(2026, 2, 2, 9, 30);
     account = own;
+    streamName = 'hsm-a';
     retentionDays = 7;
     isClusterListed = true;
     records = [];
@@ -139,6 +141,14 @@ describe('what was read of a log group, when a later reading fails', () => {
     assert.equal(await readInNewWindow(), expiredBeforeMs);
     account = other;
     assert.equal((await read(arnIn(other))).expiredBeforeMs, 0);
+  });
+
+  it('does not extend an earlier retention to a stream that was deleted', async () => {
+    const { expiredBeforeMs } = await read();
+    retentionDays = undefined;
+    streamName = 'hsm-b';
+    nowMs += hourMs;
+    assert.equal((await read()).expiredBeforeMs, expiredBeforeMs);
   });
 
   it('gains the new call of a reading that fails halfway, and has each call once', async () => {
