@@ -116,6 +116,38 @@ describe('what counts as expired in a log group @slow', () => {
       assert.match((await verify(next)).stdout, /^Events: 108 same, 24 missing, 48 expired\.$/m);
     });
 
+    it('is nothing that CloudWatch still had when a checkpoint was renewed after a raise', async () => {
+      await group.writeCheckpoints(15);
+      group.retentionDays = 365;
+      group.goTo(22, 7);
+      const next = await writeCheckpoint('--previous', group.pathOf('checkpoint.json'));
+      assert.equal((await verify(next)).code, 0);
+      group.goTo(23, 9);
+      assert.match((await verify(next)).stdout, / 12 missing, /);
+    });
+
+    it('is what each stream had lost by then, if they have expired unevenly', async () => {
+      await group.writeCheckpoints(15);
+      group.retentionDays = 365;
+      group.remove(first, 0, 9);
+      group.goTo(22, 7);
+      const next = await writeCheckpoint('--previous', group.pathOf('checkpoint.json'));
+      assert.equal((await verify(next)).code, 0);
+    });
+
+    it('is not the end of a deleted stream, whatever the previous checkpoint allows', async () => {
+      for (const hsm of hsms) group.remove(hsm, hsm === first ? 12 : 0, hsm === first ? 40 : 10);
+      await group.fillCache([9, 13]);
+      await group.writeCheckpoints(13);
+      group.retentionDays = 365;
+      group.goTo(30, 3);
+      deleteFirstStream();
+      await group.auditWithCache('--evidence', evidence);
+      const next = await writeCheckpoint('--previous', group.pathOf('checkpoint.json'));
+      for (const reference of [`${evidence}/checkpoint.json`, next])
+        assert.match((await verify(reference)).stdout, / 4 missing, /);
+    });
+
     it('is what the previous checkpoint knew, for evidence with an archive', async () => {
       await group.writeCheckpoints(9, 18);
       group.retentionDays = 365;
