@@ -21,6 +21,8 @@ export class RangeDoubts {
   mayBeNamedLater = false;
   /** The time of the oldest login after which the events were not checked for a gap. Unix ms. */
   oldLoginMs = Infinity;
+  /** Whether the user of such a login is searched for, or shown as a sender. */
+  namesOldLogin = false;
   /** Whether another HSM may have vouched for a gap since an earlier login. Older events can show that it must not. */
   hasVouchedGap = false;
   /** Whether any other event could change a sender, by vouching for a gap or by naming a user id. */
@@ -106,7 +108,7 @@ export class SenderDoubts {
         l10n.t(
           'Some senders are unknown, because the search for a connection’s login reached its limit. “cloudhsm-logs decode” reads the whole log.',
         ),
-      this.has(({ oldLoginMs }) => oldLoginMs < Infinity) &&
+      this.has(({ namesOldLogin }) => namesOldLogin) &&
         l10n.t(
           'A user’s login is much older than the events that were read. The events in between were not checked for a gap, which could hide another login. “cloudhsm-logs decode” checks that.',
         ),

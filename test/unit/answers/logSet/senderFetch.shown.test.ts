@@ -110,12 +110,20 @@ describe('the senders that fetch and search show', () => {
     }
   });
 
-  it('ignores the old login of a command that does not match @slow', async () => {
+  it('finds a user whose login is lost in a gap after another user’s', async () => {
+    seedScript('0 a 1.1 LOGIN alice', '10 a 1.1 -', '100 a 1.1 WRAP_KEY 8', '200 a 1.1 LOGOUT bob');
+    for (const start of [0, 50]) {
+      const { names } = await show('search', '--key', '8', '--user', 'bob', ...since(start));
+      assert.deepEqual(names, ['bob']);
+    }
+  });
+
+  it('has no note on the old login of a command that does not match @slow', async () => {
     seedScript(
       ...['0 a 2.1 LOGIN bob', ...work(1, 1200), '2000 a 1.1 LOGIN alice'],
       ...['2001 a 1.1 DESTROY_OBJECT 8', '2002 a 2.1 DESTROY_OBJECT 9'],
     );
-    const args = ['--opcode', 'CN_DESTROY_OBJECT', '--user', 'alice', ...since(0)];
+    const args = ['--opcode', 'CN_DESTROY_OBJECT', '--user', 'alice', ...since(1500)];
     const { names, stderr } = await show('search', ...args);
     assert.deepEqual(names, ['alice']);
     assert.doesNotMatch(stderr, /not checked/);
