@@ -98,15 +98,29 @@ describe('the senders that fetch and search show', () => {
     assert.ok(!hasDownloaded(3000));
   });
 
-  it('checks the period for a gap after an old login, but not for the last row, and says so @slow', async () => {
+  it('checks the period for a gap after an old login, but not for the last match, and says so @slow', async () => {
     seedScript('0 a 1.1 LOGIN alice', '1 a 1.1 -', ...work(2, 1200), '2000 a 1.1 DESTROY_OBJECT 8');
     const all = await show('search', '--key', '8', ...since(0));
     assert.deepEqual(all.names, ['-']);
     assert.doesNotMatch(all.stderr, /not checked/);
-    for (const args of [['search', '--key', '8'], ['fetch']]) {
-      const { stderr } = await show(...args, '--tail', '1');
-      assert.match(stderr, /add --since.*not checked for a gap/s);
-      assert.ok(!hasDownloaded(600));
+    const { stderr } = await show('search', '--key', '8', '--tail', '1');
+    assert.match(stderr, /add --since.*not checked for a gap/s);
+    assert.ok(!hasDownloaded(600));
+  });
+
+  it('checks for that gap in the last rows of a download or of a search for a user @slow', async () => {
+    seedScript(
+      ...['0 a 1.1 LOGIN alice', '1 a 1.1 -', '2 a 2.1 LOGIN carol', ...work(3, 1200)],
+      ...['2000 a 1.1 DESTROY_OBJECT 8', '2100 a 1.1 LOGOUT bob'],
+    );
+    for (const [args, expected] of [
+      [['fetch'], ['bob', 'bob']],
+      [['search', '--key', '8', '--user', 'bob'], ['bob']],
+      [['search', '--key', '8', '--user', 'alice'], []],
+    ] as const) {
+      const { names, stderr } = await show(...args, '--tail', '2');
+      assert.deepEqual(names, expected, args.join(' '));
+      assert.doesNotMatch(stderr, /not checked/);
     }
   });
 
