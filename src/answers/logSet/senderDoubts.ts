@@ -38,13 +38,23 @@ export class SenderDoubts {
   showAllSenders = true;
   /** Why no range could be read for their senders, as when the streams cannot be listed. */
   listFailure: HumanError | undefined;
+  /** Whether a term of the search matches a name that was read. */
+  hasSeenName = false;
 
-  /** @param isNameAtStake whether a name can change the output. A word counts once a name is known to contain it */
   constructor(
     private readonly search: Search,
-    public isNameAtStake: boolean,
+    private readonly showsNames: boolean,
   ) {
     this.unknown = new UnknownSenders(search);
+  }
+
+  private get asksForUser(): boolean {
+    return this.hasSeenName || usesField(this.search, 'user', 'by');
+  }
+
+  /** Whether a name can change the output. A word counts once a name is known to contain it. */
+  get isNameAtStake(): boolean {
+    return this.showsNames || this.asksForUser;
   }
 
   private has(test: (doubts: RangeDoubts) => boolean): boolean {
@@ -63,15 +73,15 @@ export class SenderDoubts {
   }
 
   /** The missing permission that has left senders unknown. */
-  private get denial(): HumanError | undefined {
+  get denial(): HumanError | undefined {
     if (this.hasEvents && this.showAllSenders) return undefined;
     return [this.listFailure, ...this.unreadLogins.map(({ reason }) => reason)].find(isDenial);
   }
 
   /** Why the answer is incomplete. A missing permission to find senders counts only if the search asks for a user. */
   get failures(): readonly string[] {
-    const { listFailure, denial, search } = this;
-    const countsDenial = denial !== undefined && usesField(search, 'user', 'by');
+    const { listFailure, denial } = this;
+    const countsDenial = denial !== undefined && this.asksForUser;
     const counts = (reason: HumanError | undefined): boolean => countsDenial || !isDenial(reason);
     const logins = this.unreadLogins.filter(({ reason }) => counts(reason));
     return [

@@ -239,6 +239,17 @@ describe('the senders that fetch and search show', () => {
     }
   });
 
+  it('exits with 1 if a word may be a user whose login cannot be searched for', async () => {
+    seedScript(...recent, '101 a 3.1 LOGIN app_2024', '102 a 2.1 DESTROY_OBJECT 9');
+    deny('FilterLogEvents');
+    for (const [word, expected] of [
+      ['bob', 1],
+      ['2024', 1],
+      ['deleted', 0],
+    ] as const)
+      assert.equal((await show('fetch', '--where', word, ...since(50))).code, expected, word);
+  });
+
   it('prints the matches and exits with 1 if the reading of their senders fails', async () => {
     seedScript(...recent);
     endpoint.faults.add({ kind: 'unrecognizedClient' }, { operation: 'GetLogEvents' });
