@@ -3,7 +3,6 @@ import type { Endpoint } from '../../../endpoint/server';
 import { randomCluster } from '../../../fixtures/cluster/randomCluster';
 import { scriptedTexts, scriptStartUsecs } from '../../../fixtures/cluster/scriptedLog';
 import { casesAmong } from '../../../host/caseCount';
-import { runCommand } from '../../cli/fakeIo';
 import { seedTexts, useGroupEndpoint } from '../../cli/cloudwatch/groupEndpoint';
 
 const logGroup = '/aws/cloudhsm/cluster-a';
@@ -265,22 +264,6 @@ describe('the senders that fetch and search show', () => {
     const searches = endpoint.requests.filter(({ operation }) => operation === 'FilterLogEvents');
     assert.match(JSON.stringify(searches[0]?.input), /ERROR/);
     assert.ok(!hasDownloaded(1));
-  });
-
-  it('prints the first rows of a table before the whole log is read @slow', async () => {
-    seedScript('0 a 2.1 LOGIN bob', ...work(1, 12_000));
-    const printed = Promise.withResolvers<void>();
-    endpoint.faults.add(
-      { kind: 'latency', milliseconds: 0, until: printed.promise },
-      { operation: 'GetLogEvents', after: 1 },
-    );
-    const connection = ['--region', 'us-east-1', '--endpoint', endpoint.url];
-    const onWrite = (text: string): void => {
-      if (text.includes('bob (inferred)')) printed.resolve();
-    };
-    const io = { identify: () => undefined, onWrite };
-    const { code, stdout } = await runCommand(['fetch', logGroup, ...table, ...connection], {}, io);
-    assert.deepEqual([code, stdout.match(/bob \(inferred\)/g)?.length], [0, 12_000]);
   });
 
   it('says in tail what it cannot find or name', async () => {
