@@ -7,7 +7,7 @@ import { allTime } from '../../../../src/sources/model/timeRange';
 import { scriptedTexts, scriptStartUsecs } from '../../../fixtures/cluster/scriptedLog';
 import { MemorySource } from '../../sources/fetch/memorySource';
 
-const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a' };
+const cluster = { logGroup: '/aws/cloudhsm/cluster-a', name: 'cluster-a', arn: '' };
 const work = Array.from({ length: 3000 }, (_, at) => `${1 + at} a 2.1 WRAP_KEY 7`);
 
 /** The sender of the first export, and whether it was yielded before all events were looked at. */
