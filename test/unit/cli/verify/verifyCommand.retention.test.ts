@@ -94,6 +94,21 @@ describe('what counts as expired in a log group @slow', () => {
         assert.match((await verify(reference)).stdout, /^Events: 72 same, 18 missing, 6 expired/m);
     });
 
+    it('is not a stream that is deleted after the first run of a cache since a raise', async () => {
+      replaceFirstHsm();
+      await group.fillCache([9, 13]);
+      group.retentionDays = 365;
+      group.goTo(30, 3);
+      await exportEvidence('--cache', group.pathOf('cache'));
+      deleteFirstStream();
+      const reference = await writeCheckpoint(group.pathOf('cache'));
+      assert.match((await verify(reference)).stdout, /^Events: 72 same, 18 missing, 6 expired/m);
+      rmSync(evidence, { recursive: true });
+      await exportEvidence('--cache', group.pathOf('cache'));
+      const { stdout } = await verify(`${evidence}/checkpoint.json`);
+      assert.match(stdout, /^Events: 72 same, 18 missing, 6 expired/m);
+    });
+
     it('is not a deleted stream of a cache, if another has taken its name', async () => {
       replaceFirstHsm();
       await group.fillCache([9, 13]);

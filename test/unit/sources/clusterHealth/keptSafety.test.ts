@@ -146,6 +146,8 @@ describe('what was read of a log group, when a later reading fails', () => {
   it('does not extend an earlier retention to a stream that was deleted', async () => {
     const { expiredBeforeMs } = await read();
     retentionDays = undefined;
+    nowMs += hourMs;
+    assert.equal((await read()).expiredBeforeMs, expiredBeforeMs! + hourMs);
     streamName = 'hsm-b';
     nowMs += hourMs;
     assert.equal((await read()).expiredBeforeMs, expiredBeforeMs);
