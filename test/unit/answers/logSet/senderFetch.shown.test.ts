@@ -130,7 +130,10 @@ describe('the senders that fetch and search show', () => {
       const { names } = await show('search', '--key', '8', '--user', 'bob', ...since(start));
       assert.deepEqual(names, ['bob']);
     }
-    assert.deepEqual((await show('search', '--where', 'key:8 bob', ...since(0))).names, ['bob']);
+    for (const start of [0, 50]) {
+      const { names } = await show('search', '--where', 'key:8 bob', ...since(start));
+      assert.deepEqual(names, ['bob']);
+    }
     assert.deepEqual((await show('fetch', '--where', 'bob', ...since(50))).names, ['bob', 'bob']);
     await show('fetch', '--where', 'nobody', ...since(50));
     assert.ok(!hasDownloaded(10));
