@@ -13,7 +13,7 @@ export const encodedBytes = [
   String.raw`(?:(?!${padding})${base64}|[_-]){20,}${padding}{1,2}(?![\w=]|(?<!==)\\{0,3}["']\w)`,
   `${base64}{128,}`,
   // A private X25519 or Ed25519 key has 48 bytes, which need no padding.
-  `MC4CAQAwBQYDK2V${base64}+`,
+  `MC4CAQAwBQYDK2V(?:${base64}|[_-])+`,
   String.raw`(?:0x)?[\dA-Fa-f]{32,}(?![A-Za-z\d])`,
 ].join('|');
 /** How a public key begins in DER: a length, and then its algorithm or modulus. A private key has a version between the two. */

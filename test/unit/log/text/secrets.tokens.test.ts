@@ -88,6 +88,7 @@ const masked = [
   `NEXT_PUBLIC_AES_KEY=«${key}»`,
   `Bearer «Jwt${token}${token}»`,
   'Bearer «JwtSuperSecretPassword»',
+  'privateKey=«MC4CAQAwBQYDK2VwBCIEIB7-8Ebj5YFOmpVIMo2B6K5iCYO3p_fPIO287DS7HqAc»',
   // A key on P-256 has 138 bytes in PKCS #8, which need no padding.
   `privateKey=«${token.repeat(11)}Ab3wAb3w»`,
 ];
