@@ -99,6 +99,7 @@ describe('a whole code', () => {
 describe('a line that says “failed”', () => {
   for (const line of [
     'C_Sign failed rv=0x00',
+    'C_Login failed-retrying rv=0x0',
     'slot 0 failed: Cfm3Initialize() returned 0',
     'status=failed rv=0x00',
     'C_Initialize gave CKR_OK, and then C_OpenSession FAILED',
