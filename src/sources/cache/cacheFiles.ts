@@ -4,6 +4,7 @@ import {
   access,
   appendFile,
   chmod,
+  lchown,
   mkdir,
   open,
   readdir,
@@ -93,7 +94,12 @@ export function createPrivateCacheFiles(root: string): CacheFiles {
 export const durableCacheFiles: CacheFiles = {
   ...nodeCacheFiles,
   async makeFolder(folder) {
-    if ((await mkdir(folder, { recursive: true })) !== undefined) await share(folder, 0o7);
+    if ((await mkdir(folder, { recursive: true })) === undefined) return;
+    await share(folder, 0o7);
+    if (process.getuid?.() !== 0) return;
+    // After a run as root, the cache's owner must still be able to write there. Not every file system has owners.
+    const { uid, gid } = await stat(path.dirname(folder));
+    await lchown(folder, uid, gid).catch(() => undefined);
   },
   async append(file, bytes) {
     await appendFile(file, bytes, { flush: true });

@@ -16,12 +16,12 @@ const logGroup = '/aws/cloudhsm/cluster-abcdefghijk';
 /** Ids that need no account. Each user's primary group has the user's id. */
 const [owner, colleague, auditors] = [61_001, 61_002, 61_000];
 
-/** `spawn` can set no further groups, so the process changes its own. The umask is that of the nightly job. */
+/** `spawn` can set no further groups, so the process changes its own. The umask is that of the nightly job, or of sudo. */
 const becomeUser = `const id = Number(process.env.USER_ID);
 process.setgroups([${auditors}]);
 process.setgid(id);
 process.setuid(id);
-process.umask(0o077);`;
+process.umask(id === 0 ? 0o022 : 0o077);`;
 
 describe('a cache that is shared by the recipe in the manual @slow', () => {
   let endpoint: Endpoint;
@@ -77,6 +77,21 @@ describe('a cache that is shared by the recipe in the manual @slow', () => {
     ]);
     return { code, events: stdout.split('\n').length - 1, stderr };
   }
+
+  it('stays writable for its owner after root has added folders', async () => {
+    await readAs(owner, 'hsm-a');
+    const cache = inFolder('cloudhsm', 'cache');
+    for (const calls of fs.globSync('*/calls-*', { cwd: cache }))
+      fs.rmSync(path.join(cache, calls), { recursive: true });
+    assert.equal((await readAs(0, 'hsm-b')).code, 0);
+    const entries = fs.globSync('*/*', { cwd: cache }).map((one) => path.join(cache, one));
+    const folders = entries.map((one) => fs.statSync(one)).filter((one) => one.isDirectory());
+    assert.deepEqual(
+      folders.map(({ uid }) => uid),
+      [owner, owner, owner],
+    );
+    assert.deepEqual(await readAs(owner, 'hsm-b'), { code: 0, events: 9, stderr: '' });
+  });
 
   it('is private at first, and then works for two users who take turns', async () => {
     assert.deepEqual(await readAs(owner, 'hsm-a'), { code: 0, events: 3, stderr: '' });
