@@ -118,7 +118,8 @@ describe('--output over an existing file', () => {
   });
 
   for (const line of [
-    ...lines,
+    // A saved cluster of another period is another log.
+    ...lines.map((one) => one.replace(/\|2026-03-12(?= --format cloudwatch$)/, '')),
     'decode a.log|changed.log client.log --columns sequence,reboot,opcode',
     'decode a.log client.log --columns response|time,opcode --color always',
     'query GROUP AWS --since 2026-03-01 --local --query fields+@timestamp,@message',
