@@ -91,6 +91,8 @@ describe('a whole code', () => {
     ['Cfm3LoginHSM returned: 0x0', 0],
     ['Node id 0 status: 0', 0],
     ['Cfm3GenerateSymmetricKey returned: 0x00 : HSM Return: SUCCESS label=failed-payments', 0],
+    ['C_Sign label="failed-payments" rv=0x0', 0],
+    ['C_Sign label: failed-payments returned CKR_OK', 0],
     ['Cfm3LoginHSM returned: 0x00 : HSM Return: SUCCESS', 0],
   ] as const)
     it(`stays in “${line}”`, () => assert.deepEqual(codesOf(line), [code]));
@@ -100,6 +102,7 @@ describe('a line that says “failed”', () => {
   for (const line of [
     'C_Sign failed rv=0x00',
     'C_Login failed-retrying rv=0x0',
+    'C_Login status=failed-retrying rv=0x0',
     'slot 0 failed: Cfm3Initialize() returned 0',
     'status=failed rv=0x00',
     'C_Initialize gave CKR_OK, and then C_OpenSession FAILED',
