@@ -1,6 +1,7 @@
 import type { EmptyStream, GroupStreams } from '../../cluster/findings/detect/events/emptyStreams';
 import { isHsmName } from '../../log/syntax/hsmId';
-import { dayUsecs, msToUsecs } from '../../log/time/units';
+import { keptFromMs } from '../../log/retention/periods';
+import { msToUsecs } from '../../log/time/units';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import type { ClusterRecord } from '../../cluster/record/clusterRecord';
 import type { LogSet } from '../logSet/logSet';
@@ -15,8 +16,7 @@ export function describeGroupStreams(
   if (emptyStreams === undefined || readAtMs === undefined) return undefined;
   const listed = new Map(safety?.streams.value.map((stream) => [stream.name, stream]));
   const readAtUsecs = msToUsecs(readAtMs);
-  const keptFromUsecs =
-    readAtUsecs - (safety?.settings.value?.retentionDays ?? Infinity) * dayUsecs;
+  const keptFromUsecs = msToUsecs(keptFromMs(readAtMs, safety?.settings.value?.retentionDays));
   const lapsed = findLapsedHsms(record);
   const streams = [
     ...emptyStreams,

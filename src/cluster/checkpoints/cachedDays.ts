@@ -3,7 +3,7 @@ import { groupBy } from '../../log/collections/maps';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import { dayMs, hourMs, type MsRange } from '../../log/time/units';
 import type { BootName } from './checkpoint';
-import { maxLingerMs } from './retention';
+import { maxLingerMs } from '../../log/retention/periods';
 
 /** What a cache has of the expired time of one log stream. */
 export interface CachedStream {

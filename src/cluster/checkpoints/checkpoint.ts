@@ -1,4 +1,5 @@
 /** What a checkpoint holds. `checkpointFile.ts` reads and writes it. */
+import type { Expiry } from '../../log/retention/expiry';
 import { partitionPoint } from '../../log/collections/binarySearch';
 import { dayUsecs, type InclusiveUsecsRange, msToUsecs, usecsToMs } from '../../log/time/units';
 
@@ -39,14 +40,6 @@ export interface HashedBlock extends DayExtent {
 export interface CheckpointBoot extends BootName {
   /** By day. An event belongs to the first block that covers it. */
   readonly blocks: readonly HashedBlock[];
-}
-
-/** The log group's retention. A checkpoint stores it, because CloudWatch reports only the present period. */
-export interface Expiry {
-  /** The retention period; Infinity if events never expire. */
-  readonly days: number;
-  /** Earlier events may have expired, under this period or an earlier one. Unix ms, or -Infinity. */
-  readonly before: number;
 }
 
 export interface Checkpoint {

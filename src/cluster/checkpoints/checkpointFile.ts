@@ -14,8 +14,8 @@ import {
   type Checkpoint,
   formatDayNumber,
   type SequenceRun,
-  type Expiry,
 } from './checkpoint';
+import type { Expiry } from '../../log/retention/expiry';
 
 const format = 'cloudhsm-checkpoint/1';
 

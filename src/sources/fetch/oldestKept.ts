@@ -1,5 +1,6 @@
 import { HumanError } from '../humanError';
-import { type KnownStream, surelyKeptFromMs } from '../model/logGroup';
+import type { KnownStream } from '../model/logGroup';
+import { surelyKeptFromMs } from '../../log/retention/periods';
 import type { LogSource } from '../model/logSource';
 import { fetchEarlierMs } from '../model/oldestEvent';
 

@@ -1,6 +1,7 @@
 import * as l10n from '@vscode/l10n';
 import { formatBytes } from '../../log/text/quantities';
-import { dayMs, type MsRange } from '../../log/time/units';
+import { keptFromMs } from '../../log/retention/periods';
+import type { MsRange } from '../../log/time/units';
 import { intersectRanges } from '../model/timeRange';
 import type { StoredLogs } from '../model/insightsSource';
 import type { QueryStatistics } from '../model/insightsTable';
@@ -50,7 +51,7 @@ export function estimateBytes(
 
 function shareOf(range: MsRange, retentionDays: number | undefined, now: number): number {
   if (retentionDays === undefined) return range.from < now && range.from < range.to ? 1 : 0;
-  const kept = { from: now - retentionDays * dayMs, to: now };
+  const kept = { from: keptFromMs(now, retentionDays), to: now };
   const common = intersectRanges(range, kept);
   return common === undefined ? 0 : (common.to - common.from) / (kept.to - kept.from);
 }

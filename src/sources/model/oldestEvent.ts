@@ -1,4 +1,5 @@
-import { type Cluster, type KnownStream, surelyKeptFromMs } from './logGroup';
+import type { Cluster, KnownStream } from './logGroup';
+import { surelyKeptFromMs } from '../../log/retention/periods';
 import { listAllStreams, type LogSource, readFirstPage } from './logSource';
 
 /**

@@ -2,11 +2,12 @@
 import * as l10n from '@vscode/l10n';
 import { hourMs } from '../../log/time/units';
 import { HumanError } from '../humanError';
-import { type Cluster, type KnownStream, surelyKeptFromMs } from '../model/logGroup';
+import type { Cluster, KnownStream } from '../model/logGroup';
+import { surelyKeptFromMs } from '../../log/retention/periods';
 import { listAllStreams, type LogSource, lookUpStream, readFirstPage } from '../model/logSource';
 import {
   describeExpiry,
-  type Expiry,
+  type ExpiryNote,
   isWorthExplaining,
   mayHaveExpired,
   type StreamsRead,
@@ -24,7 +25,7 @@ export interface AbsenceRequest extends Omit<StreamsRead, 'streams'> {
 
 export interface Absence {
   /** Undefined if nothing is known to have expired. */
-  readonly cause?: Expiry['cause'] | 'no streams';
+  readonly cause?: ExpiryNote['cause'] | 'no streams';
   readonly sentence?: string;
   /** Whether an earlier start of the range could find more. */
   readonly mayHaveEarlier: boolean;
