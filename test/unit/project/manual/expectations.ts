@@ -6,6 +6,7 @@ import { cliCommands } from '../../../../src/cli/commands';
 import { readRules } from '../../../../src/cluster/findings/rules/readRules';
 import { formatTrailWarning } from '../../../fixtures/cluster/trailWarnings';
 import { until } from '../../../host/until';
+import { deleteBackupCall } from '../../cli/trailCalls';
 import { linesOf, readPage } from './examples';
 import { assertAllowsRequests } from './iamPolicy';
 import type { Reader } from './reader';
@@ -366,6 +367,21 @@ export const ofFiles: Readonly<Record<string, Expectation>> = {
     reader.save('rules.json', rules);
     await exits(1, deletion)(line, reader);
     await prints(/known exceptions: 1/)(`${line} --rules rules.json`, reader);
+  },
+  '"QuarterlyCleanup/': async (rules, reader) => {
+    reader.save('rules.json', rules);
+    for (const [role, check] of [
+      ['QuarterlyCleanup', prints(/known exceptions: 3/)],
+      ['Admin', prints(/deleted backup-2/)],
+    ] as const) {
+      const Records = ['2025-09-01', '2025-12-01', '2026-03-01'].map((day, run) => ({
+        ...deleteBackupCall(run, `backup-${run}`),
+        eventTime: `${day}T03:00:00Z`,
+        userIdentity: { arn: `arn:aws:sts::111122223333:assumed-role/${role}/run-${run}` },
+      }));
+      reader.save('rare.json', JSON.stringify({ Records }));
+      await check('cloudhsm-logs audit hsm-a.log rare.json --rules rules.json', reader);
+    }
   },
   '"key_issuer"': async (rules, reader) => {
     reader.save('rules.json', rules.replace('key_issuer', 'signing_app'));
