@@ -13,7 +13,7 @@ const maxItems = 16;
 const maxValueLength = 128;
 export const maxSentenceLength = 700;
 const sentenceMembers =
-  /^(?:notes|headline|sentences?|why|innocent|advice|reason|review|what|remedy|facts|link)$/;
+  /^(?:notes|headline|sentences?|why|innocent|advice|reason|review|who|what|remedy|facts|link)$/;
 
 const coverage = z.object({
   from: z.string().nullable(),

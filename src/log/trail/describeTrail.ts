@@ -10,6 +10,7 @@ import {
 import { trailEventByName, trailSource } from '../reference/trailEvents';
 import { joinPhrases, type Phrase } from '../text/phrase';
 import { printable } from '../text/printable';
+import { callerNameOf, formatPerson } from './trailCaller';
 import { isCloudHsmEvent, type TrailEvent } from './trailEvent';
 import { formatTrailTime, type TrailColumn } from './trailText';
 
@@ -42,12 +43,15 @@ export function describeTrail(event: TrailEvent, column: TrailColumn): HoverDesc
       );
     case 'who':
       return describeCell(
-        hoverTitle(l10n.t('Caller'), event.who),
+        hoverTitle(l10n.t('Caller'), callerNameOf(event)),
         listValues(
           [l10n.t('Type'), identity.type],
           ['ARN', identity.arn],
           [l10n.t('Account'), identity.account],
           ['MFA', identity.mfa],
+          [l10n.t('Source identity'), identity.person?.sourceIdentity],
+          [l10n.t('On behalf of'), identity.person?.userId],
+          [l10n.t('Identity store'), identity.person?.identityStore],
         ),
         'For a role, the name of its session follows the slash.',
       );
@@ -69,12 +73,13 @@ function acceptedSentence(event: TrailEvent): Phrase {
 }
 
 function describeName(event: TrailEvent): HoverDescription {
-  const { name, who, isServiceEvent, stream } = event;
+  const { name, isServiceEvent, stream } = event;
+  const who = callerNameOf(event);
   const caller = isServiceEvent
     ? prose('This was no API call: the service acted by itself.')
     : who === undefined
       ? []
-      : prose('Called by {0}.', inBold(who));
+      : prose('Called by {0}{1}.', inBold(who, 256), formatPerson(event));
   if (!isCloudHsmEvent(event)) {
     const sentences = joinPhrases([caller, prose('Recorded by {0}.', inCode(event.source))]);
     return describeCell(hoverTitle(l10n.t('Event of another service'), name), sentences);

@@ -2,6 +2,7 @@ import * as l10n from '@vscode/l10n';
 import { printable, quoted } from '../text/printable';
 import { isoTime } from '../time/moments';
 import { trailEventByName } from '../reference/trailEvents';
+import { callerNameOf, formatPerson } from './trailCaller';
 import { isCloudHsmEvent, type TrailEvent } from './trailEvent';
 
 /** The columns of the decoded CloudTrail view, in display order. */
@@ -87,12 +88,13 @@ function header(): Cells {
 }
 
 function cells(event: TrailEvent): Cells {
+  const caller = callerNameOf(event);
   return {
     time: formatTrailTime(event),
     outcome: event.rejection === undefined ? 'ok' : `REJECTED ${cell(event.rejection)}`,
     event: isCloudHsmEvent(event) ? cell(event.name) : `${serviceName(event)}:${cell(event.name)}`,
     on: event.targets.map((target) => cell(target)).join(' ') || none,
-    who: event.who === undefined ? none : quoted(event.who, 120),
+    who: `${caller === undefined ? none : quoted(caller)}${formatPerson(event)}`,
     from:
       [event.address, agentName(event.agent)]
         .flatMap((part) => (part ? [cell(part)] : []))
