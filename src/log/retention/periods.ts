@@ -13,6 +13,10 @@ export interface Retention {
   readonly days: number;
   /** When it was read, Unix ms. */
   readonly readAtMs: number;
+  /** The account policy that sets it, or null if none does. Undefined if that was not recorded. */
+  readonly policy?: string | null | undefined;
+  /** When the log group was created, Unix ms. A policy for new log groups applies if it is older. */
+  readonly createdAtMs?: number | undefined;
 }
 
 /** Where a retention begins at a time, Unix ms. Earlier events have expired. -Infinity if events never expire. */

@@ -169,6 +169,7 @@ export class CloudWatchSource implements LogSource {
       retentionDays: group.retentionInDays,
       ...(group.retentionPolicyName && { retentionPolicy: group.retentionPolicyName }),
       hasDeletionProtection: group.deletionProtectionEnabled === true,
+      createdAtMs: group.creationTime,
     };
   }
 

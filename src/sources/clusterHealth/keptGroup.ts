@@ -45,10 +45,8 @@ export class KeptGroup {
     if (this.newest && this.newest.begun > begun) answer = withNewer(answer, this.newest.answer);
     else this.newest = { begun, answer };
     const merged = { ...answer, ...this.mergeSettings(answer) };
-    // The streams show whose calls they are, and the settings which calls on policies apply.
-    const hasContext = (answer.settings.unread ?? answer.streams.unread) === undefined;
-    // Calls that arrived during the reading may be newer than its look-ups.
-    const mayReplace = hasContext && this.changed < begun;
+    // The streams show whose calls they are. Calls that arrived during the reading may be newer than its look-ups.
+    const mayReplace = answer.streams.unread === undefined && this.changed < begun;
     for (const name of callParts) {
       const calls = answer[name];
       if (calls !== undefined)

@@ -86,6 +86,7 @@ export class AuditedGroup {
   readonly calls: TrailRecord[];
   retentionDays: number | undefined;
   retentionPolicy: string | undefined;
+  createdAtMs: number | undefined;
   /** The days from which, and before which, the audit has the events of each HSM. */
   readonly logged: Record<string, readonly [from: number, to: number]> = {
     a: [-5, 97],
@@ -160,11 +161,11 @@ export class AuditedGroup {
       facts: () => this.answer('facts', { hsms: [] }),
       trail: (options: TrailOptions) => this.listPages(dayToMs(day), options),
     };
-    const { retentionDays, retentionPolicy } = this;
+    const { retentionDays, retentionPolicy, createdAtMs } = this;
     const stream = { name: 'hsm-aaaaaaaaaaa', arn: `${groupArn}:log-stream:hsm-aaaaaaaaaaa` };
     return {
       health: () => Promise.resolve(health),
-      settings: () => Promise.resolve({ retentionDays, retentionPolicy }),
+      settings: () => Promise.resolve({ retentionDays, retentionPolicy, createdAtMs }),
       async *streams() {
         yield await Promise.resolve({ items: [{ ...stream, lastEventTime: dayToMs(day) }] });
       },

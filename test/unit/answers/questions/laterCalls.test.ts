@@ -191,8 +191,8 @@ describe('a retention that was set after the audited period', () => {
       return group.audit(quarter).then(listLaterCalls);
     }
 
-    it('is an incident if it shortens the log group’s own period, or that of another policy', async () => {
-      for (const earlier of [retentionSet(20, 400), policyCall(20, 400, { policyName: 'older' })])
+    it('is an incident if it shortens the log group’s own period, or its own', async () => {
+      for (const earlier of [retentionSet(20, 400), policyCall(20, 400)])
         assert.deepEqual(await audit(30, 'central', earlier, policyCall(92, 30)), incident);
     });
 

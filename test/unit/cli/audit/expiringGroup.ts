@@ -42,6 +42,8 @@ export class ExpiringGroup {
   /** All events by stream, including expired and future ones. `goTo` stores those of its time. */
   readonly streams = new Map<string, SeedEvent[]>(hsms.map((hsm, at) => [hsm, loginsOf(at)]));
   retentionDays = 10;
+  /** Whether a stream is created with its first event, instead of on day 0. */
+  createsStreamsLate = false;
 
   private constructor(
     readonly endpoint: Endpoint,
@@ -81,7 +83,8 @@ export class ExpiringGroup {
       store.seed(logGroup, name, []);
       const group = store.group(logGroup);
       store.deleteStream(logGroup, name);
-      const stream = store.createStream(group, name, timeOfDay(0));
+      const createdMs = this.createsStreamsLate ? events[0]!.timestamp : timeOfDay(0);
+      const stream = store.createStream(group, name, createdMs);
       store.append(
         group,
         stream,

@@ -1,12 +1,9 @@
 import assert from 'node:assert/strict';
 import { trailRecords as sampleRecords } from '../../../../generators/sample/trailStory';
 import type { JsonMembers } from '../../../../src/log/containers/json/parsedJson';
+import { AccountPolicies } from '../../../../src/log/retention/accountPolicies';
 import { formatKeptRecord } from '../../../../src/log/trail/keptRecord';
-import {
-  filterRetentionCalls,
-  retentionDaysOf,
-  retentionPolicyOf,
-} from '../../../../src/log/trail/retentionCall';
+import { retentionDaysOf, retentionPolicyOf } from '../../../../src/log/trail/retentionCall';
 import {
   affectedLogOf,
   auditedName,
@@ -31,7 +28,10 @@ function readCall(call: TrailEvent) {
     log: affectedLogOf(call),
     protection: parameterOf(call, 'deletionProtectionEnabled'),
     retention: [retentionPolicyOf(call), retentionDaysOf(call)],
-    applies: filterRetentionCalls([call], `/aws/cloudhsm/${cluster}`, undefined).length,
+    applies: new AccountPolicies([call], {
+      logGroup: `/aws/cloudhsm/${cluster}`,
+      readings: [],
+    }).findCall(call),
   };
 }
 

@@ -1,0 +1,166 @@
+import assert from 'node:assert/strict';
+import type { Verdict } from '../../../../src/cluster/findings/verdict';
+import {
+  AuditedGroup,
+  dayToMs,
+  groupArn,
+  hsmCall,
+  march,
+  policyCall,
+  retentionSet,
+  streamDeleted,
+  trailRecord,
+  type TrailRecord,
+  usecsToDay,
+} from './auditedGroup';
+
+/** The findings on the retention, oldest first, as `medium 70`. */
+function listChanges({ findings }: Verdict): readonly string[] {
+  return findings
+    .filter(({ rule }) => rule.id === 'retention-changed')
+    .toSorted((one, other) => one.timeUsecs - other.timeUsecs)
+    .map(({ level, timeUsecs }) => `${level} ${usecsToDay(timeUsecs)}`);
+}
+
+function auditFiles(calls: readonly TrailRecord[], more = {}, firstDay = 65): Verdict {
+  const group = new AuditedGroup().expireBefore(firstDay);
+  group.files = { trail: JSON.stringify({ Records: calls }) };
+  return group.auditEvents(march, more);
+}
+
+async function auditGroup(
+  calls: readonly TrailRecord[],
+  retentionDays: number,
+  retentionPolicy?: string,
+): Promise<Verdict> {
+  const group = new AuditedGroup(...calls).expireBefore(65);
+  return Object.assign(group, { retentionDays, retentionPolicy }).audit(march);
+}
+
+const named = (policyName: string, day: number, days?: number, more = {}): TrailRecord =>
+  policyCall(day, days, { policyName, ...more });
+
+const inAccount = (accountId: string, call: TrailRecord): TrailRecord => ({
+  ...call,
+  eventID: `${accountId} ${call.eventID}`,
+  userIdentity: { userName: 'mallory', accountId },
+});
+
+function forNewGroups(day: number, retentionInDays: number): TrailRecord {
+  const policyDocument = JSON.stringify({ retentionInDays, enforcementMode: 'NEW_ONLY' });
+  const policy = { policyName: 'central', policyType: 'RETENTION_POLICY', policyDocument };
+  return trailRecord(day, 'logs:PutAccountPolicy', policy);
+}
+
+const forLambda = { selectionCriteria: 'LogGroupNamePrefix IN ["/aws/lambda"]' };
+
+describe('an account policy in a trail’s file', () => {
+  it('counts like one that was looked up, within the period and after it', async () => {
+    for (const day of [70, 92]) {
+      const calls = [retentionSet(20, 400), policyCall(day, 30)];
+      assert.deepEqual(listChanges(auditFiles(calls)), [`medium ${day}`]);
+      assert.deepEqual(listChanges(await auditGroup(calls, 30, 'central')), [`medium ${day}`]);
+    }
+  });
+
+  it('counts if it is older than the log', () => {
+    const older = policyCall(-300, 400);
+    assert.deepEqual(listChanges(auditFiles([older, policyCall(92, 30)])), ['medium 92']);
+    assert.deepEqual(listChanges(auditFiles([older, named('baseline', 70, 30)])), ['low 70']);
+    const overridden = [retentionSet(-400, 400), older, retentionSet(92, 7)];
+    assert.deepEqual(listChanges(auditFiles(overridden)), []);
+  });
+
+  it('is left out if the log group, a call on it or a call on an HSM shows another account or region', () => {
+    const others = [
+      inAccount('444455556666', policyCall(70, 30)),
+      { ...policyCall(71, 30), awsRegion: 'us-east-1' },
+      policyCall(72, 30),
+    ];
+    const arn = `${groupArn}:log-stream:hsm-aaaaaaaaaaa`;
+    assert.deepEqual(listChanges(auditFiles(others, { arn })), ['medium 72']);
+    for (const call of [hsmCall(1, 'CreateHsm', 'a'), streamDeleted(1, 'a')])
+      assert.deepEqual(listChanges(auditFiles([call, ...others])), ['medium 72']);
+  });
+
+  it('is Low, and says why, if nothing shows which of several accounts is the cluster’s', () => {
+    const monitor = trailRecord(60, 'cloudhsm:DescribeClusters', {}, { recipientAccountId: '1' });
+    const verdict = auditFiles([monitor, policyCall(70, 400), policyCall(92, 30)]);
+    assert.deepEqual(listChanges(verdict), ['low 70', 'low 92']);
+    assert.match(verdict.findings.at(-1)!.sentence, /several accounts or regions/);
+  });
+
+  it('lowers no other finding if its account is unknown', () => {
+    const long = [policyCall(10, 3653), inAccount('444455556666', policyCall(93, 3653))];
+    const cut = [retentionSet(20, 400), retentionSet(92, 14)];
+    assert.deepEqual(listChanges(auditFiles([...long, ...cut])), ['medium 92']);
+  });
+
+  it('is Low if it is only for new log groups and older than the log, and left out if it is newer', () => {
+    const calls = [forNewGroups(20, 400), forNewGroups(70, 30)];
+    assert.deepEqual(listChanges(auditFiles(calls)), ['low 70']);
+    assert.deepEqual(listChanges(auditFiles(calls, {}, 10)), []);
+  });
+});
+
+describe('overlapping account policies', () => {
+  const keep = named('keep', 20, 400);
+
+  it('give a call the level of the longest, also if only the log group names that one', async () => {
+    const baseline = [named('baseline', 70, 30), named('baseline', 75), named('baseline', 92, 30)];
+    for (const known of [[keep], []]) {
+      const verdict = await auditGroup([...known, ...baseline], 400, 'keep');
+      assert.deepEqual(listChanges(verdict), ['low 70', 'low 75']);
+    }
+  });
+
+  it('do not hide that the longest is cut, deleted or narrowed', async () => {
+    for (const day of [70, 92])
+      for (const cut of [
+        named('keep', day, 30),
+        named('keep', day),
+        named('keep', day, 400, forLambda),
+      ]) {
+        const calls = [keep, named('baseline', 30, 30), cut];
+        assert.deepEqual(listChanges(auditFiles(calls)), [`medium ${day}`]);
+        assert.deepEqual(listChanges(await auditGroup(calls, 30, 'baseline')), [`medium ${day}`]);
+      }
+  });
+
+  it('do not hide a deletion that is undone before anyone reads the retention', async () => {
+    const calls = [keep, named('keep', 70), named('keep', 75, 400)];
+    assert.deepEqual(listChanges(await auditGroup(calls, 400, 'keep')), ['medium 70', 'low 75']);
+  });
+
+  it('hide no cut behind a long policy that may be for other log groups', () => {
+    for (const selectionCriteria of [
+      forLambda.selectionCriteria,
+      'LogGroupNamePrefix NOT IN ["/aws/cloudhsm"]',
+      'LogGroupNamePrefix != "/aws/cloudhsm"',
+      'LogGroupNamePrefix = "/aws/cloudhsm/cluster-z"',
+    ])
+      for (const longDay of [10, 92.01]) {
+        const long = named('long', longDay, 3653, { selectionCriteria });
+        for (const cut of [retentionSet(92, 14), policyCall(92, 30)]) {
+          const found = listChanges(auditFiles([long, retentionSet(20, 400), cut], {}, 88));
+          assert.deepEqual(found, ['medium 92'], selectionCriteria);
+        }
+      }
+  });
+
+  it('do not override the log group’s own retention in their first 24 hours', () => {
+    const audit = (day: number) =>
+      listChanges(auditFiles([retentionSet(20, 400), policyCall(day, 400), retentionSet(92, 7)]));
+    assert.deepEqual([audit(90.5), audit(91.5)], [[], ['medium 92']]);
+  });
+
+  it('include one for new log groups that is older than the log group', async () => {
+    const audit = async (createdDay: number) => {
+      const group = new AuditedGroup(forNewGroups(20, 400), forNewGroups(70, 30));
+      const settings = { retentionDays: 30, retentionPolicy: 'baseline' };
+      Object.assign(group, settings, { createdAtMs: dayToMs(createdDay) });
+      return listChanges(await group.audit(march));
+    };
+    assert.deepEqual([await audit(21), await audit(19)], [['medium 70'], []]);
+  });
+});
