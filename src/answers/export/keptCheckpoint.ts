@@ -44,8 +44,13 @@ export function adviseOnExpiry({ ranges, shortened }: CheckpointTest): ExpiryAdv
   return { explanation, since };
 }
 
-export function formatVerifyCommand(folder: string, checkpoint: string, since?: string): string {
-  const period = since === undefined ? [] : ['--since', since];
-  const words = ['cloudhsm-logs', 'verify', folder, '--against', checkpoint, ...period];
+export function formatVerifyCommand(
+  logs: readonly string[],
+  checkpoint: string,
+  { since, until }: { readonly since?: string | undefined; readonly until?: string | undefined },
+): string {
+  const words = ['cloudhsm-logs', 'verify', ...logs, '--against', checkpoint];
+  if (since !== undefined) words.push('--since', since);
+  if (until !== undefined) words.push('--until', until);
   return words.map(shellQuote).join(' ');
 }
