@@ -1,7 +1,8 @@
-/** The times of a stated period for which CloudTrail was not read, the reason, and what would help. */
+/** The times of a period for which CloudTrail was not read, the reason, and what would help. */
 import * as l10n from '@vscode/l10n';
 import {
   findUncoveredTimes,
+  hasReadPeriod,
   isBlocked,
   reachesHistory,
 } from '../../cluster/findings/detect/calls/callCoverage';
@@ -9,17 +10,32 @@ import type { UncoveredCalls, Verdict } from '../../cluster/findings/verdict';
 import { joinSentences } from '../../cluster/phrases';
 import { UnreadTimes } from '../../cluster/unreadTimes';
 import type { LookUpCoverage } from '../../log/listings/listing';
+import { formatList } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import { dayUsecs, msToUsecs, type UsecsRange } from '../../log/time/units';
+import { callParts } from '../../sources/clusterHealth/callResult';
 import type { GroupSafety } from '../../sources/clusterHealth/groupSafety';
 import { trailDays } from '../../sources/model/healthSource';
 import { coverageOf } from './lookedUpCalls';
-import { listUntestedParts } from './trailFailure';
+import { listTopics, listUntestedParts } from './trailFailure';
 
 /** The times that the look-ups of one kind of call have left uncovered. */
 interface Shortfall {
   readonly lookUp: LookUpCoverage;
   readonly times: readonly UsecsRange[];
+}
+
+/** What was not tested, if nothing is known of the period's calls. Undefined otherwise, and if no active rule needs them. */
+export function describeUnreadPeriod(
+  verdict: Verdict,
+  safety: GroupSafety | undefined,
+): string | undefined {
+  const parts = listUntestedParts(verdict);
+  const lookUps = callParts.flatMap((part) =>
+    safety?.[part] ? coverageOf(safety[part], safety) : [],
+  );
+  if (parts.length === 0 || hasReadPeriod(verdict.facts, lookUps)) return undefined;
+  return l10n.t('the rules on {0} were not tested.', formatList(listTopics(parts)));
 }
 
 /** Undefined for files, without a stated period, and if no active rule lacks calls of the period. */

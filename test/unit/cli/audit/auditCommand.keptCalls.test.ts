@@ -73,6 +73,50 @@ describe('the audit of a month that has ended @slow', () => {
     assert.equal((await audit(logGroup, ...period, '--fail-on', 'medium')).code, 0);
   });
 
+  it('says on page 1 that no call of the period was read, whichever way the log came', async () => {
+    await group.fillCache([33]);
+    const unread =
+      /CloudTrail’s calls .*were not read.* the rules on backups, HSMs and changes to the log group were not tested\./;
+    for (const logs of [
+      [group.saveFiles(33)],
+      [group.pathOf('cache')],
+      [logGroup, '--no-cloudtrail'],
+    ]) {
+      for (const times of [period, []]) {
+        const { code, stdout } = await audit(
+          ...logs,
+          ...times,
+          '--format',
+          'md',
+          '--fail-on',
+          'medium',
+        );
+        assert.match(stdout.split('Reviewed by')[0]!, unread);
+        assert.equal(code, 0);
+      }
+    }
+    assert.doesNotMatch(await readPage(logGroup), /CloudTrail/);
+  });
+
+  it('says so too beside calls of another time, but not beside a trail’s calls of the period', async () => {
+    const files = group.saveFiles(40);
+    const trail = group.pathOf('trail.json');
+    const readWith = (...days: readonly string[]): Promise<string> => {
+      const call = { eventSource: 'cloudhsm.amazonaws.com', eventName: 'DeleteBackup' };
+      const records = days.map((day) => ({
+        ...call,
+        eventVersion: '1.08',
+        eventID: day,
+        eventTime: `${day}T12:00:00Z`,
+      }));
+      writeFileSync(trail, JSON.stringify({ Records: records }));
+      return readPage(files, trail);
+    };
+    for (const day of ['2026-02-20', '2026-04-05'])
+      assert.match(await readWith(day), /CloudTrail’s calls of this period were not read:/);
+    assert.doesNotMatch(await readWith('2026-03-10'), /calls of this period were not read/);
+  });
+
   it('reports damaged calls until that is reviewed, and only in an audit', async () => {
     await runNights(3, 33);
     const files = readdirSync(group.pathOf('cache'), { recursive: true, encoding: 'utf8' });
@@ -126,7 +170,7 @@ describe('the audit of a month that has ended @slow', () => {
     await runOnDisk(['review', logGroup, ...named, '--reason', 'CHG-7', ...rules]);
     assert.match(
       await readPage(logGroup, ...rules),
-      /is minor or has been reviewed[^.]*\. 1 reviewed incident is High or Critical\./,
+      /\*\*No incident is open, but 1 High or Critical incident was reviewed:\*\* .* minor or has been reviewed/,
     );
   });
 

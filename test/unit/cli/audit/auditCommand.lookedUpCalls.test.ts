@@ -164,7 +164,9 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
     it('get no warning beyond 90 days, or with --no-cloudtrail', async () => {
       for (const args of [[], ['--no-cloudtrail']]) {
         const { page, stderr } = await writeReport(args);
-        assert.doesNotMatch(page + stderr, /CloudTrail|may be missing/);
+        assert.doesNotMatch(stderr, /CloudTrail|may be missing/);
+        assert.doesNotMatch(page, /CloudTrail could not|may be missing/);
+        assert.match(page, /calls of this period were not read/);
       }
     });
   });
