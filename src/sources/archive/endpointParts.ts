@@ -13,6 +13,8 @@ import { groupTwins, mergeTwins, type Twins } from './twinFolders';
 export interface JoinedLog {
   /** The `group` of each endpoint that has served it, as in a label. This run's comes first. */
   readonly groups: readonly string[];
+  /** The folders that were merged into others. Another run may have left a file in one. */
+  readonly mergedAway: readonly string[];
   /** What the merged folders show to have expired, Unix ms. */
   readonly expiredBeforeMs: number;
   /** Whether the cache also has another endpoint's log, with the same name and account. */
@@ -43,6 +45,7 @@ export async function joinEndpoints(
 
   const isOfLog = ([[, { group }]]: Twins): boolean => groups.has(group);
   const sameGroups = [...groups];
+  const mergedAway: string[] = [];
   let expiredBeforeMs: number | undefined;
   for (const [[name, saved], ...others] of groups.size > 1 ? streams.filter(isOfLog) : []) {
     // The labels keep the link, even when the endpoints no longer list a stream in common.
@@ -51,10 +54,12 @@ export async function joinEndpoints(
       await writeLabel(directory.files, path.join(directory.folder, name), label);
     if (others.length === 0) continue;
     const merged = await mergeTwins(directory, [[name, label], ...others]);
+    mergedAway.push(...others.map(([folder]) => folder));
     expiredBeforeMs = Math.min(expiredBeforeMs ?? Infinity, merged.expiredBeforeMs);
   }
   return {
     groups: sameGroups,
+    mergedAway,
     expiredBeforeMs: expiredBeforeMs ?? 0,
     hasOtherLog: streams.some((twins) => !isOfLog(twins) && !folders.isOfGroup(twins[0][1])),
   };

@@ -107,9 +107,11 @@ export async function readArchivedLabel(
   folder: string,
 ): Promise<StreamLabel | undefined> {
   // A concurrent run writes the label first, so it is read last.
-  const { countedBeforeMs } = await readTallies(files, folder);
+  const hasTally = async () => (await readTallies(files, folder)).countedBeforeMs > 0;
+  const hadTally = await hasTally();
   const label = await readLabel(files, folder);
-  if (label === undefined && countedBeforeMs > 0) throw new DamagedLabel(folder);
+  // A folder that such a run has just merged into another has lost its tally too.
+  if (label === undefined && hadTally && (await hasTally())) throw new DamagedLabel(folder);
   return label;
 }
 

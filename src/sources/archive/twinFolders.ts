@@ -1,8 +1,9 @@
 /**
  * Up to version 0.17.0, a stream got a folder for each endpoint through which it was read. These twins become one.
- * No event is deleted, and the next run finishes the work of one that is killed.
+ * No event is deleted, the next run finishes the work of one that is killed, and two may do it at once.
  */
 import * as path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../log/collections/maps';
 import type { MsRange } from '../../log/time/units';
 import { CacheDirectory, type DirectoryOptions } from '../cache/cacheDirectory';
@@ -53,8 +54,16 @@ export async function mergeTwins(
   const [first, ...others] = twins;
   const { files } = directory;
   const pathOf = ([name]: LabelledFolder): string => path.join(directory.folder, name);
+  const folders = twins.map(pathOf);
+  const listFiles = () => Promise.all(folders.map((folder) => files.list(folder)));
+  const before = await listFiles();
+  const former = await Promise.all(folders.map((folder) => readLapseMarkers(files, folder)));
   const { lapses, expiredBeforeMs } = await compareReadings(directory, twins);
-  for (const twin of twins) await replaceLapseMarkers(files, pathOf(twin), lapses);
+  // Files that another run has moved meanwhile may have been missed in both folders. So compare until none changes.
+  if (!isDeepStrictEqual(before, await listFiles())) return mergeTwins(directory, twins);
+  // A run that has removed a folder has first marked the same lapses.
+  for (const folder of folders)
+    await replaceLapseMarkers(files, folder, former.flat(), lapses).catch(ifMissing(undefined));
   const label = { ...first[1], lapses: twins.flatMap(([, one]) => one.lapses) };
   await writeLabel(files, pathOf(first), label);
   for (const other of others) await moveFiles(files, pathOf(other), pathOf(first));
