@@ -46,9 +46,7 @@ export function findUncoveredCalls(
   const { facts, from, to } = verdict;
   if (safety === undefined || (from === -Infinity && to === Infinity)) return undefined;
   const shortfalls = listUntestedParts(verdict).flatMap((part): Shortfall | [] => {
-    const calls = safety[part];
-    if (calls === undefined) return [];
-    const lookUp = coverageOf(calls, safety);
+    const lookUp = coverageOf(safety[part], safety);
     const own = findUncoveredTimes(facts, lookUp);
     return own.length === 0 ? [] : { lookUp, times: own };
   });

@@ -29,8 +29,8 @@ export interface LookedUpCalls {
   readonly protectionChanges: Calls;
   /** Calls on the HSMs and backups of all clusters in the region. */
   readonly clusterCalls: Calls;
-  /** Calls of AWS KMS on the keys in this cluster; undefined if they were not asked for. */
-  readonly keyStore?: Calls | undefined;
+  /** Calls of AWS KMS on the keys in this cluster. Creations are asked for only if its log has a `kmsuser`. */
+  readonly keyStore: Calls;
 }
 
 /** Why a look-up ended at the page limit, and from when it has all calls. */
@@ -106,17 +106,19 @@ export async function lookUpCalls(
   const deletions = await lookUp('DeleteLogStream', 'DeleteLogGroup');
   const retentionChanges = await lookUp(...retentionCallNames);
   const protectionChanges = await lookUp(protectionCallName);
-  // Look these up by name: a lookup by event source would return mostly cryptographic calls.
-  const keyStore = hasKeyStore ? await lookUp(...keyStoreCallNames) : undefined;
   const clusterCalls = await onClusters();
-  const calls = [...clusterCalls.value, ...(keyStore?.value ?? [])];
-  const doubt = failure ? undefined : await checkOwnership(cluster, calls, readFacts);
+  const hasAnswered = failure === undefined;
+  // A deletion counts even if the events of `kmsuser` have expired. Most clusters have no key store, so these come
+  // last, where a failure costs nothing else. A lookup by event source would return mostly cryptographic calls.
+  const keyStore = await lookUp(...(hasKeyStore ? keyStoreCallNames : ['DeleteKey']));
+  const calls = [...clusterCalls.value, ...keyStore.value];
+  const doubt = hasAnswered ? await checkOwnership(cluster, calls, readFacts) : undefined;
   const doubted = (part: Calls): Calls => (doubt ? { ...doubt, value: part.value } : part);
   return {
     deletions: doubted(deletions),
     retentionChanges: doubted(retentionChanges),
     protectionChanges: doubted(protectionChanges),
-    keyStore: keyStore && doubted(keyStore),
+    keyStore: doubted(keyStore),
     clusterCalls: doubted(clusterCalls),
   };
 }

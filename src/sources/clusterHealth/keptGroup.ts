@@ -48,9 +48,9 @@ export class KeptGroup {
     // The streams show whose calls they are. Calls that arrived during the reading may be newer than its look-ups.
     const mayReplace = answer.streams.unread === undefined && this.changed < begun;
     for (const name of callParts) {
-      const calls = answer[name];
-      if (calls !== undefined)
-        merged[name] = this.mergeCalls(name, calls, answer.readAtMs, mayReplace);
+      // A reading for a part of the log may not have asked for the creations of KMS keys.
+      const isWhole = name !== 'keyStore' || answer.hasKeyCreations === true;
+      merged[name] = this.mergeCalls(name, answer[name], answer.readAtMs, mayReplace && isWhole);
     }
     this.changed = ended;
     // A failed reading does not check whether the log group is a copy.
@@ -100,9 +100,8 @@ function withNewer(slow: GroupSafety, newer: GroupSafety): GroupSafety {
   if (newer.streams.unread === undefined) merged.streams = newer.streams;
   for (const name of callParts) {
     const calls = newer[name];
-    const own = slow[name];
-    if (own !== undefined && calls !== undefined && !hasFailed(calls))
-      merged[name] = { ...calls, value: uniteCalls(calls.value, own.value) };
+    if (!hasFailed(calls))
+      merged[name] = { ...calls, value: uniteCalls(calls.value, slow[name].value) };
   }
   return merged;
 }
@@ -111,7 +110,7 @@ function withNewer(slow: GroupSafety, newer: GroupSafety): GroupSafety {
 function isFromElsewhere(answer: GroupSafety, logGroupArn: string): boolean {
   const listedArn = answer.streams.value[0]?.arn;
   if (listedArn !== undefined) return logGroupArnOf(listedArn) !== logGroupArn;
-  const calls = callParts.flatMap((name) => answer[name]?.value ?? []);
+  const calls = callParts.flatMap((name) => answer[name].value);
   // A caller of the type AWSAccount is in another account than the one that recorded the call.
   const ownCalls = calls.filter(({ identity }) => identity.type !== 'AWSAccount');
   const accounts = ownCalls.flatMap(({ identity }) => identity.account ?? []);
@@ -125,7 +124,7 @@ function discardParts(answer: GroupSafety): GroupSafety {
   const calls = { value: [], unread, hasTrailFailed: true } as const;
   return {
     ...answer,
-    ...Object.fromEntries(callParts.map((name) => [name, answer[name] && calls])),
+    ...Object.fromEntries(callParts.map((name) => [name, calls])),
     settings: { value: undefined, unread },
     streams: { value: [], unread },
     listHsms: () => Promise.resolve({ listFailure: unread }),

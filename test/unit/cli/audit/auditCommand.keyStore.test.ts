@@ -132,9 +132,38 @@ describe('the audit of a KMS key store', () => {
     it('looks up the KMS calls in CloudTrail @slow', async () =>
       assertKmsFindings((await audit('kmsuser')).stdout));
 
-    it('does not look up KMS calls if the log has no kmsuser @slow', async () => {
-      assert.doesNotMatch((await audit('bob')).stdout, /KMS/i);
-      assert.doesNotMatch(JSON.stringify(endpoint.requests), /CreateKey/);
+    it('reports undeleted material although the log has no kmsuser, also from a cache @slow', async () => {
+      const cache = await temporaryFolder('key-store');
+      const left = /AWS KMS could not delete the material of KMS key 00000002…/;
+      const { stdout, code } = await audit('bob', '--cache', cache.path, '--fail-on', 'medium');
+      assert.match(stdout, left);
+      assert.equal(code, 1);
+      assert.match((await runOnDisk(['audit', cache.path])).stdout, left);
+      const lookUps = endpoint.requests.filter(({ operation }) => operation === 'LookupEvents');
+      assert.match(JSON.stringify(lookUps.at(-1)), /DeleteKey/);
+      assert.doesNotMatch(JSON.stringify(lookUps), /CreateKey/);
+      await cache.remove();
+    });
+
+    it('does not mention KMS if only another cluster has a key store @slow', async () => {
+      endpoint.surroundings.trail.splice(1);
+      assert.doesNotMatch((await audit('bob', '--format', 'json')).stdout, /KMS/i);
+    });
+
+    it('fails its gate for a refused look-up of DeleteKey only if the log has kmsuser @slow', async () => {
+      await audit('bob');
+      const operation = 'LookupEvents';
+      const after = endpoint.requests.filter((one) => one.operation === operation).length - 1;
+      const allow = endpoint.faults.add({ kind: 'accessDenied' }, { operation, after });
+      const without = await group.run(['audit', '--fail-on', 'high']);
+      assert.doesNotMatch(without.stdout + without.stderr, /KMS|could not be read/i);
+      assert.equal(without.code, 0);
+      allow();
+      endpoint.faults.add({ kind: 'accessDenied' }, { operation, after });
+      endpoint.store.deleteStream(logGroup, hsm);
+      const { stderr, code } = await audit('kmsuser', '--fail-on', 'high');
+      assert.match(stderr, /CloudTrail could not be read: the rules on deleted KMS keys were/);
+      assert.equal(code, 2);
     });
 
     it('mentions CloudTrail’s 90 days only if the audited period is longer @slow', async () => {

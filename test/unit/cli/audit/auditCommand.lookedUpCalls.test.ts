@@ -131,7 +131,8 @@ describe('CloudHSM’s own calls, looked up for a log group @slow', () => {
 
     it('are named alone if CloudTrail had answered about the log group', async () => {
       await writeReport();
-      deny(endpoint.requests.filter(({ operation }) => operation === 'LookupEvents').length - 1);
+      // The last look-up is that of AWS KMS.
+      deny(endpoint.requests.filter(({ operation }) => operation === 'LookupEvents').length - 2);
       assert.match((await writeReport()).page, /the rules on backups and HSMs were not tested/);
     });
 

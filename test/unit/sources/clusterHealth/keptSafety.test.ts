@@ -13,6 +13,7 @@ import type { TrailOptions } from '../../../../src/sources/model/healthSource';
 import { clusterFromLogGroup } from '../../../../src/sources/model/logGroup';
 import type { LogSource } from '../../../../src/sources/model/logSource';
 import { formatTrailWarning } from '../../../fixtures/cluster/trailWarnings';
+import { kmsCall } from '../../../fixtures/listings';
 
 const clusterName = 'cluster-abcdefghij2';
 const cluster = clusterFromLogGroup(`/aws/cloudhsm/${clusterName}`);
@@ -159,12 +160,10 @@ describe('what was read of a log group, when a later reading fails', () => {
       assert.deepEqual(callersOf(await read()), ['eve', 'mallory', 'trudy']);
   });
 
-  it('keeps the calls of AWS KMS through a reading that does not ask for them', async () => {
+  it('keeps the creations of KMS keys through a reading that does not ask for them', async () => {
+    records.push(kmsCall('CreateKey', 1, nowMs, clusterName));
     await read(arnIn(own), true);
-    nowMs += hourMs;
-    assert.equal((await read()).keyStore, undefined);
-    failing = /./;
-    assert.match((await read(arnIn(own), true)).keyStore?.unread ?? '', /after 2026-03-02 09:30/);
+    assert.equal((await read()).keyStore.value.length, 1);
   });
 
   it('keeps the doubt that the log group is a copy', async () => {
