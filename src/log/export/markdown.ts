@@ -40,6 +40,6 @@ export function formatEventMarkdown(event: LogEvent, context: CellContext): stri
 const marks =
   /(?<![a-z\d])_|_(?![a-z\d])|(?<!\d)\.|\.(?!\d)|(?<!\d):(?!\d)|^[-+=]|[!#$&*<>@[\\\]^`{|}~]/gi;
 
-export function escapeCopiedMarkdown(text: string): string {
-  return printable(text, 1024).replace(marks, '\\$&');
+export function escapeCopiedMarkdown(text: string, maxLength = 1024): string {
+  return printable(text, maxLength).replace(marks, '\\$&');
 }

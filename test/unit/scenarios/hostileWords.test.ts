@@ -264,7 +264,7 @@ const surfaces: Readonly<Record<string, Surface>> = {
           sourceIPAddress: text,
           errorCode: text,
           errorMessage: text,
-          userIdentity: { arn: text, type: text },
+          userIdentity: { arn: text, type: text, sessionContext: { sourceIdentity: text } },
           requestParameters: { [text]: text },
         }),
       );

@@ -47,14 +47,17 @@ describe('the findings of a cluster whose log has no incident', () => {
     await tab().click();
   }
 
-  function deleteBackup(userName: string): void {
+  function deleteBackup(
+    userName: string,
+    userIdentity: object = { type: 'IAMUser', userName },
+  ): void {
     const backupId = `backup-${userName.padEnd(11, 'x')}`;
     const call = {
       eventID: backupId,
       eventTime: new Date(Date.now() - minuteMs).toISOString(),
       eventSource: 'cloudhsm.amazonaws.com',
       eventName: 'DeleteBackup',
-      userIdentity: { type: 'IAMUser', userName },
+      userIdentity,
       requestParameters: { backupId },
       responseElements: { backup: { backupId, clusterId: ClusterId } },
     };
@@ -81,6 +84,29 @@ describe('the findings of a cluster whose log has no incident', () => {
     allow();
     await explorer.findings.getByRole('button', { name: 'Reload Events' }).click();
     await heading('No open incidents').waitFor();
+  });
+
+  it('name two people of one role whole, and still fit a narrow window', async () => {
+    const role = 'AWSReservedSSO_AWSAdministratorAccess_0123456789abcdef';
+    for (const person of ['one', 'two'])
+      deleteBackup(person, {
+        arn: `arn:aws:sts::111122223333:assumed-role/${role}/accounting.${person}@example.org`,
+        sessionContext: { sourceIdentity: `<b>${person}</b>` },
+      });
+    await openFindings();
+    await waitForText(`${role}/accounting.two@example.org" (source identity "<b>two</b>")`);
+    await takePicture(window(), 'callers');
+    await window().page.setViewportSize({ width: 700, height: 800 });
+    try {
+      await takePicture(window(), 'callers-narrow');
+      const overflow = await explorer.findings.evaluate(
+        (view: Record<'scrollWidth' | 'clientWidth', number>) =>
+          view.scrollWidth - view.clientWidth,
+      );
+      assert.equal(overflow, 0);
+    } finally {
+      await window().page.setViewportSize({ width: 1280, height: 800 });
+    }
   });
 
   it('gain the calls that Reload Events, a report or Health has read', async () => {

@@ -30,7 +30,7 @@ export function html(text: DocText): string {
 }
 
 function renderInline(inline: Inline): string {
-  if (typeof inline === 'string') return escapeHtml(printable(inline, 1024));
+  if (typeof inline === 'string') return escapeHtml(printable(inline, Infinity));
   if (inline.kind === 'evidence')
     return formatCitations(
       inline.numbers,

@@ -103,7 +103,7 @@ class Markdown {
 
 /** Escapes prose, except for dots and colons before a space, which start no link or list. */
 function prose(text: string): string {
-  return escapeCopiedMarkdown(text).replace(/(?<!^\d+)\\([.:])(?=\s|$)/g, '$1');
+  return escapeCopiedMarkdown(text, Infinity).replace(/(?<!^\d+)\\([.:])(?=\s|$)/g, '$1');
 }
 
 /** The anchor that Markdown renderers generate for a heading. */
