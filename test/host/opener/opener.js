@@ -31,14 +31,22 @@ function tutorialButton() {
 }
 
 /** @param {vscode.ExtensionContext} context */
-module.exports.activate = async ({ extensionUri, subscriptions }) => {
+module.exports.activate = async ({
+  extensionUri,
+  globalStorageUri,
+  subscriptions,
+  workspaceState,
+}) => {
   const tutorial = vscode.Uri.joinPath(extensionUri, '../../../docs/tutorial.md');
   subscriptions.push(
     vscode.commands.registerCommand('opener.openTutorial', () => openTutorial(tutorial)),
     tutorialButton(),
   );
   const sampleLog = vscode.workspace.getConfiguration('opener').get('sampleLog');
-  if (!sampleLog) return;
+  // Each `npm start` has a new profile folder, while a browser may keep the state of an earlier one.
+  const profile = globalStorageUri.path;
+  if (!sampleLog || workspaceState.get('shownIn') === profile) return;
+  await workspaceState.update('shownIn', profile);
   await vscode.commands.executeCommand('cloudhsm.showSample');
   const behind = { background: true, preview: false, preserveFocus: true };
   await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(sampleLog), behind);
