@@ -4,6 +4,7 @@ import { readCheckpoint } from '../../../answers/questions/references';
 import { type Renewal, renewCheckpoint } from '../../../answers/questions/renewal';
 import type { Checkpoint } from '../../../cluster/checkpoints/checkpoint';
 import { formatCheckpoint } from '../../../cluster/checkpoints/checkpointFile';
+import { HumanError } from '../../../sources/humanError';
 import { baseName } from '../../addresses/tabName';
 import { findUnusedFile, writeFileAtomically } from '../../files/atomicFiles';
 import type { CommandContext } from '../context';
@@ -14,7 +15,7 @@ import { askForTarget, offerToOpen, proposeFolder } from './exportTarget';
 
 /**
  * @param reference a checkpoint or an evidence folder
- * @throws HumanError if there is no checkpoint of these logs in it
+ * @throws HumanError if there is no checkpoint of these logs in it, or they cannot be read
  */
 export async function verifyForReport(
   context: CommandContext,
@@ -27,10 +28,20 @@ export async function verifyForReport(
     open: (disk) => readCheckpoint(file.fsPath, disk),
     compare: (files, own, { against, run }) =>
       renewCheckpoint(files, own, { name, saved: against, nowMs, run }),
-  });
+  }).catch(sayNoReportWritten);
   for (const note of notes) context.log.warn(note);
   await rememberReference(context, logs, 'used', reference);
   return renewal;
+}
+
+/** Rethrows an error with its remedy, and adds how to get a report all the same. */
+function sayNoReportWritten(error: unknown): never {
+  if (!(error instanceof HumanError)) throw error;
+  const message = vscode.l10n.t(
+    'No report was written, because the log could not be verified. {0} For a report without verification, run Write Report again and choose “Do not verify”.',
+    error.message,
+  );
+  throw new HumanError(message, error.remedy, error);
 }
 
 /** Writes a checkpoint beside its report. It never replaces one, which may be the only proof. */

@@ -72,6 +72,6 @@ export async function compareStored<Reference extends SavedCheckpoint | Referenc
   } catch (error) {
     // Only the notes say why nothing could be read.
     if (!(error instanceof HumanError) || messages.length === 0) throw error;
-    throw new HumanError(`${error.message} ${messages[0]}`, error.remedy, { cause: error });
+    throw new HumanError(`${error.message} ${messages[0]}`, error.remedy, error);
   }
 }
