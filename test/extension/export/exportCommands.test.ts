@@ -200,6 +200,47 @@ describe('exporting', () => {
     assert.deepEqual([source?.whole, source?.complete, source?.events], [true, true, count]);
   });
 
+  it('asks in a dialog before it exports events after a failed reload', async () => {
+    await exploreCluster();
+    const target = vscode.Uri.joinPath(folder, 'events.csv');
+    stubPrompt('showSaveDialog', () => target);
+    const recover = endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    try {
+      await vscode.commands.executeCommand('cloudhsm.reloadStream');
+      choose('CSV');
+      await vscode.commands.executeCommand('cloudhsm.exportEvents');
+      assert.match(questions.at(-1) ?? '', /^Events that arrived after \d/);
+      await vscode.workspace.fs.delete(target);
+      stubPrompt('showWarningMessage', () => undefined);
+      choose('CSV');
+      await vscode.commands.executeCommand('cloudhsm.exportEvents');
+      await assert.rejects(readFile(target.fsPath), { code: 'ENOENT' });
+    } finally {
+      recover();
+    }
+  });
+
+  it('says that a failed verification has written no report, and how to get one', async () => {
+    await exploreCluster();
+    await writeReport();
+    const before = await readdir(folder.fsPath);
+    const errors: string[] = [];
+    stubPrompt('showErrorMessage', (text: string) => void errors.push(text));
+    stubPrompt('showSaveDialog', () => vscode.Uri.joinPath(folder, 'verified.html'));
+    stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
+      items.find(({ label }) => /^The whole log|checkpoint\.json$/.test(label)),
+    );
+    const recover = endpoint.faults.add({ kind: 'expiredToken' });
+    try {
+      await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
+      assert.match(errors.join(), /^No report was written, .*expired.*“Do not verify”\.$/);
+      assert.deepEqual(await readdir(folder.fsPath), before);
+      assert.match(await writeReport(), /not verified/);
+    } finally {
+      recover();
+    }
+  });
+
   it('fetches the newest events for the evidence of a decoded text, and keeps its selection', async () => {
     const group = await exploreCluster(decodedUri);
     stubPrompt('showWarningMessage', () => undefined);

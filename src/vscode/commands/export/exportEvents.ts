@@ -1,6 +1,5 @@
 import * as vscode from 'vscode';
 import { inBatches } from '../../../log/collections/batches';
-import { withoutLinks } from '../../../log/text/withoutLinks';
 import {
   exportSteps,
   includesSenders,
@@ -18,7 +17,7 @@ import type { CommandFactory } from '../context';
 import { askForExportChoice, waitForEvents } from './chosenEvents';
 import { askForTarget, proposeFolder, offerToOpenEvents } from './exportTarget';
 import { withCancellableProgress } from '../../ui/progress';
-import { pickItem } from '../../ui/prompts';
+import { confirm, pickItem, withFocus } from '../../ui/prompts';
 
 /** Writes the events and client lines that the editor shows, or the selected ones, into a file. */
 export const exportEvents: CommandFactory = (context) => async () => {
@@ -88,9 +87,9 @@ function* mergeClientRows(
 async function confirmPartialExport({ logs }: EventList): Promise<boolean> {
   const missing = listMissing(logs);
   if (missing.length === 0) return true;
-  const accept = vscode.l10n.t('Export What Is Shown');
-  const warning = withoutLinks(missing.join(' '));
-  return (await vscode.window.showWarningMessage(warning, accept)) === accept;
+  const question = vscode.l10n.t('Export although events are missing?');
+  const yes = vscode.l10n.t('Export What Is Shown');
+  return withFocus(() => confirm(question, missing.join('\n\n'), yes));
 }
 
 /** The description is the file's extension. */
