@@ -15,6 +15,7 @@ export interface TabRequest {
   readonly timeUsecs?: number;
   readonly live?: LiveMode;
   readonly readAction?: ReadAction;
+  /** Defaults to the table if an `event` or a time is given. */
   readonly focus?: PageCommand;
   /** Defaults to Events if an `event` is given. */
   readonly view?: ViewId;

@@ -59,6 +59,31 @@ describe('the table of a tab', () => {
     assert.deepEqual([isOpen, restore({ selected: saved }).isOpen], [false, false]);
   });
 
+  it('reveals the selected event after sorting, unless there is none or the search hides it', () => {
+    const { table, show, idAt } = openTable();
+    table.receive({ type: 'order', order: 'oldest' });
+    assert.equal(show().revealed, undefined);
+    const id = idAt(50);
+    table.select(id);
+    table.receive({ type: 'revealed', id });
+    table.receive({ type: 'order', order: 'newest' });
+    assert.equal(show().revealed, id);
+    table.receive({ type: 'revealed', id });
+    show('user:nobody');
+    table.receive({ type: 'order', order: 'oldest' });
+    assert.equal(show().revealed, undefined);
+  });
+
+  it('reveals a selected fold after sorting, and leaves it closed', () => {
+    const { model, table, show } = openTable();
+    const row = nameRow(model, 2);
+    table.receive({ type: 'select', row, isRange: false });
+    table.receive({ type: 'order', order: 'oldest' });
+    const { revealed, isOpen } = show();
+    assert.match(row.id ?? '', /^fold /);
+    assert.deepEqual([revealed, isOpen], [row.id, false]);
+  });
+
   it('begins a new search collapsed, also when restored, and returns to the event', () => {
     const { table, show, idAt } = openTable();
     table.select(idAt(50));

@@ -49,6 +49,32 @@ describe('a jump to an event inside a collapsed row', () => {
     await explorer.page.locator('.row.selected[aria-expanded="false"]').waitFor();
   });
 
+  it('gives the table the keyboard, from another view and from the search box', async () => {
+    const { keyboard } = window().page;
+    await decodeFrom('0x14');
+    await explorer.page.getByRole('tab', { name: /^Users/ }).click();
+    await goToSequence('0x20');
+    await explorer.page.locator('.events .grid:focus').waitFor();
+    await explorer.search.click();
+    await window().runCommand('CloudHSM: Go to Event by Sequence Number…');
+    await window().page.locator('.quick-input-title', { hasText: 'Sequence' }).waitFor();
+    await keyboard.press('Escape');
+    await explorer.search.and(explorer.page.locator(':focus')).waitFor();
+    await goToSequence('0x40');
+    await explorer.page.locator('.events .grid:focus').waitFor();
+    await keyboard.press('ArrowLeft');
+    await explorer.page.locator('.row.selected[aria-expanded="true"]').waitFor();
+  });
+
+  it('stays in sight when the order is turned', async () => {
+    await decodeFrom('0x5');
+    for (const order of ['ascending', 'descending']) {
+      await explorer.page.locator('.events [aria-sort] button').first().click();
+      await explorer.page.locator(`.events [aria-sort="${order}"]`).waitFor();
+      await waitForEvent('0x5');
+    }
+  });
+
   it('is left by a new search, and found again by Back', async () => {
     await decodeFrom('0x14');
     await explorer.find('failed');
