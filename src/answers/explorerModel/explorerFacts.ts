@@ -47,6 +47,8 @@ export interface ExplorerState extends LoadProgress {
   readonly isGrowing?: boolean;
   /** Whether the rules are resting, so that the newest rows wait to be checked. */
   readonly isCheckDelayed?: boolean;
+  /** Whether the user has reloaded, and the verdict does not have CloudTrail's new answer yet. */
+  readonly isTrailReloading?: boolean;
   /** The ids of the HSMs that CloudHSM lists for the cluster, once it has answered. */
   readonly currentHsms?: readonly string[] | undefined;
   /** The same for the rules, but only if CloudHSM has the cluster. */

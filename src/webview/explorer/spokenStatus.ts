@@ -61,6 +61,11 @@ function topicOf({ content, isBrief }: PageNote): string {
   return isBrief ? text : text.replace(/\d[\d,.]*/g, '');
 }
 
+/** Whether a text promises another, as "Waiting for CloudTrail…" does. */
+function isWait(text: string): boolean {
+  return text.endsWith('…');
+}
+
 /** Live changes counts and times every few seconds. This chooses what is still worth saying. */
 export class SpokenStatus {
   private lastText = '';
@@ -93,8 +98,7 @@ export class SpokenStatus {
   private takeAnswers(answers: readonly string[]): readonly string[] {
     const added = [...answers.entries()].filter(([at, text]) => {
       const given = this.answered.get(at);
-      // An answer such as "Waiting for CloudTrail…" promises another.
-      return text !== '' && (given === undefined || (given.endsWith('…') && !text.endsWith('…')));
+      return text !== '' && (given === undefined || isWait(given) !== isWait(text));
     });
     for (const [at, text] of added) this.answered.set(at, text);
     return added.map(([, text]) => text);
@@ -105,10 +109,10 @@ export class SpokenStatus {
     const current = new Map(
       notes.filter(({ mayBeCut }) => mayBeCut !== true).map((note) => [topicOf(note), note]),
     );
-    // An error or a gap that returns is news. But the note on gaps also vanishes while events are replayed.
+    // An error, a wait or a gap that returns is news. But the note on gaps also vanishes while events are replayed.
     const hasGapNote = [...current.values()].some(({ isBrief }) => isBrief);
     for (const [topic, { isWarning, isBrief }] of this.heard)
-      if (!current.has(topic) && (isAnswer || (isBrief ? hasGapNote : isWarning)))
+      if (!current.has(topic) && (isAnswer || isWait(topic) || (isBrief ? hasGapNote : isWarning)))
         this.heard.delete(topic);
     const added = [...current].filter(
       ([topic, { isAboutLive }]) => !this.heard.has(topic) || (isAnswer && !isAboutLive),

@@ -109,6 +109,30 @@ describe('the findings of a cluster whose log has no incident', () => {
     }
   });
 
+  it('say that Reload Events waits for CloudTrail, and keep their incidents meanwhile', async () => {
+    const text = 'CloudTrail is being read again';
+    const notice = explorer.findings.getByText(text);
+    await openFindings();
+    await heading('No open incidents').waitFor();
+    let release = endpoint.faults.hold(lookUps);
+    await editorAction(window(), 'Reload Events');
+    await heading('Waiting for CloudTrail…').waitFor();
+    await explorer.page.locator('[aria-live]', { hasText: text }).waitFor({ state: 'attached' });
+    assert.match((await tab().getAttribute('aria-label')) ?? '', new RegExp(text));
+    deleteBackup('eve');
+    release();
+    await waitForText('eve deleted');
+    await notice.waitFor({ state: 'hidden' });
+
+    release = endpoint.faults.hold(lookUps);
+    await editorAction(window(), 'Reload Events');
+    await notice.waitFor();
+    assert.ok(await explorer.findings.getByText('eve deleted').first().isVisible());
+    await takePicture(window(), 'cloudtrail-reloading');
+    release();
+    await notice.waitFor({ state: 'hidden' });
+  });
+
   it('gain the calls that Reload Events, a report or Health has read', async () => {
     await openFindings();
     await heading('No open incidents').waitFor();

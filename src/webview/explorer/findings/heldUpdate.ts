@@ -3,7 +3,7 @@ import { formatSize } from './reviewCheckboxes';
 
 /**
  * Whether an update from Live should wait while the focus is in the view. Drawing replaces the focused element, so a
- * screen reader would begin an incident's story again with every new event. A further incident, step or warning never waits.
+ * screen reader would begin an incident's story again with every new event. A further incident, step or note never waits.
  */
 export function shouldHoldUpdate(
   view: HTMLElement,
@@ -25,8 +25,8 @@ function outlineOf({ chosen, notes, failures, verdict }: FindingsViewModel): str
   const lengths = [verdict?.changes, verdict?.excepted, verdict?.routine].map(
     (list) => list?.items.length,
   );
-  const warnings = notes.filter(({ isWarning, isTransient }) => isWarning && !isTransient);
-  return JSON.stringify([chosen, cards, lengths, warnings.length]);
+  const lasting = notes.filter(({ isTransient }) => !isTransient).map(({ isWarning }) => isWarning);
+  return JSON.stringify([chosen, cards, lengths, lasting]);
 }
 
 /** Whether any of these incidents is larger in an update. */

@@ -21,7 +21,8 @@ describe('the scheduler of the explorer’s model', () => {
     logError: (error: unknown) => void = assert.ifError,
   ) {
     const model = emptyExplorer(cluster);
-    const inputs = { logs, clients: [] as NamedClientLog[], isReading: false, now: 0 };
+    const clients: NamedClientLog[] = [];
+    const inputs = { logs, clients, isReading: false, isTrailReloading: false, now: 0 };
     const foreground = { nowMs: () => inputs.now, pause: () => Promise.resolve(), sliceMs: 0 };
     const background = { ...foreground, pause: () => Promise.resolve().then(inBackground) };
     const scheduler = new ModelScheduler(
@@ -30,6 +31,7 @@ describe('the scheduler of the explorer’s model', () => {
         logs: () => ({ logs: inputs.logs, clients: inputs.clients, edition: 0, progressText: '' }),
         state: () => ({
           isReading: inputs.isReading,
+          isTrailReloading: inputs.isTrailReloading,
           canFetch: false,
           progressText: '',
           live: 'unavailable',
@@ -93,6 +95,22 @@ describe('the scheduler of the explorer’s model', () => {
     resume();
     await setImmediate();
     assert.notEqual(steps, 0);
+  });
+
+  it('waits for a reload of CloudTrail until the rules have been checked with its answer', async () => {
+    const { model, scheduler, update } = createScheduler();
+    await update({});
+    await update({ isTrailReloading: true });
+    scheduler.recheckRules();
+    await setImmediate();
+    assert.equal(model.facts.state.isTrailReloading, true);
+    // The rules are not checked while the log is being read.
+    await update({ isTrailReloading: false, isReading: true });
+    scheduler.recheckRules();
+    await setImmediate();
+    assert.equal(model.facts.state.isTrailReloading, true);
+    await update({ isReading: false });
+    assert.equal(model.facts.state.isTrailReloading, false);
   });
 
   it('retries a search that failed once the file is reloaded', async () => {

@@ -50,6 +50,16 @@ describe('the status that a screen reader announces', () => {
     );
   });
 
+  it('has each later wait in Live, and the answer after it', () => {
+    const wait = plainNote('Reading again…');
+    for (let reload = 0; reload < 2; reload++) {
+      assert.equal(takeLive('Waiting…', wait), 'Waiting… Reading again…');
+      assert.equal(takeLive('No open incidents'), 'No open incidents.');
+    }
+    const said = [[wait], [wait], [], [wait]].map((notes) => takeLive('2 incidents', ...notes));
+    assert.deepEqual(said, ['Reading again…', '', '', 'Reading again…']);
+  });
+
   it('has a later gap, but not the same one after a replay', () => {
     const gap = { ...warningNote('2 missing'), isBrief: true };
     const none = { ...plainNote('None missing'), isBrief: true };

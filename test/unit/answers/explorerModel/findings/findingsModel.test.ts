@@ -11,6 +11,7 @@ import { toPlainText } from '../../../../../src/answers/explorerModel/viewModel'
 import { LogSet } from '../../../../../src/answers/logSet/logSet';
 import type { NamedLog } from '../../../../../src/answers/input/namedLog';
 import { auditLogs, type AuditOptions } from '../../../../../src/answers/questions/audit';
+import { generateReportBytes } from '../../../../../src/answers/questions/report';
 import { buildVerdict } from '../../../../../src/cluster/findings/findings';
 import { withReview } from '../../../../../src/cluster/findings/incidents/reviews';
 import { withException } from '../../../../../src/cluster/findings/rules/editRules';
@@ -404,6 +405,46 @@ describe('the Findings view', () => {
       assert.match(badgeOf(model)?.label ?? '', /^0 incidents to review\. CloudTrail /);
     });
   }
+
+  it('counts a rule that was tested in part as the report does', async () => {
+    const model = exploredCluster(smallCluster());
+    const judged = model.facts.verdict!;
+    const [first, ...others] = judged.notTested;
+    const verdict = { ...judged, notTested: [{ ...first!, isPartial: true as const }, ...others] };
+    const facts = { ...model.facts, verdict };
+    const shown = atOnce(new FindingsModel().buildView(facts, model.selection)).verdict!;
+    const options = { verdict, format: 'md', nameOf: () => null, version: '1.0.0' } as const;
+    const report = await generateReportBytes(
+      model.logSet!,
+      { ...options, rulesFile: undefined },
+      (steps) => Promise.resolve(atOnce(steps)),
+    );
+    const [, tested, untested] =
+      /(\d+) rules that were tested.*?(\d+) more could not/.exec(
+        new TextDecoder().decode(report),
+      ) ?? [];
+    assert.match(shown.allClear?.text ?? '', new RegExp(`^Rules tested: ${tested} of`));
+    assert.equal(shown.notTested.total, `${untested} rules, and 1 tested only in part`);
+  });
+
+  it('keeps its incidents while CloudTrail is reloaded, and gives no all-clear @slow', () => {
+    const model = explore();
+    const { incidents } = model.facts.verdict!;
+    model.setState({ ...model.facts.state, isTrailReloading: true });
+    assert.match(notesOf(shownFindings(model)), /^CloudTrail is being read again/);
+    assert.equal(shownFindings(model).verdict?.incidents.items.length, incidents.length);
+    assert.equal(badgeOf(model)?.count, String(incidents.length));
+
+    const rules = readRules(incidents.reduce((text, one) => withReview(text, one, 'Seen'), '{}'));
+    atOnce(model.checkRules(rules));
+    assert.equal(shownFindings(model).verdict?.allClear?.title, 'Waiting for CloudTrail…');
+    assert.equal(badgeOf(model)?.count, '…');
+    assert.match(badgeOf(model)?.label ?? '', /CloudTrail is being read again/);
+
+    const withoutTrail = rules.rules.filter(({ id }) => id === 'short-retention');
+    atOnce(model.checkRules({ ...rules, rules: withoutTrail }));
+    assert.equal(shownFindings(model).verdict?.allClear?.title, 'No open incidents');
+  });
 
   it('shows the first 50 of many incidents, and more on request @slow', () => {
     const cluster = smallCluster();
