@@ -11,41 +11,49 @@ export interface TimeFormatOptions {
   readonly zone?: string | undefined;
 }
 
-/** Formats event times, Unix µs. Holds on to its `Intl` formats, which are slow to create. */
+const dateStyles = {
+  time: { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' },
+  minute: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
+  weekday: { weekday: 'long', day: 'numeric', month: 'long' },
+  weekdayWithYear: { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' },
+  date: { day: 'numeric', month: 'long' },
+  dateWithYear: { day: 'numeric', month: 'long', year: 'numeric' },
+  shortDate: { day: 'numeric', month: 'short' },
+  shortDateWithYear: { day: 'numeric', month: 'short', year: 'numeric' },
+} satisfies Record<string, Intl.DateTimeFormatOptions>;
+type DateStyle = keyof typeof dateStyles;
+
+/** Formats event times, Unix µs. `Intl` formats are slow to create, so it makes each on first use, and keeps it. */
 export class TimeFormatter {
   /** Undefined for UTC, which also stands in for a zone that this machine does not know. */
   readonly zone: string | undefined;
   private readonly days: ZoneDays;
   readonly nowMs: () => number;
-  private readonly timeFormat: Intl.DateTimeFormat;
-  private readonly minuteFormat: Intl.DateTimeFormat;
-  private readonly dayFormat: Intl.DateTimeFormat;
-  private readonly shortDayFormat: Intl.DateTimeFormat;
-  private readonly dayOfYearFormat: Intl.DateTimeFormat;
-  private readonly dateFormat: Intl.DateTimeFormat;
-  private briefFormats: readonly Intl.DateTimeFormat[] | undefined;
-  private readonly briefFormat: (year?: 'numeric') => Intl.DateTimeFormat;
-  private readonly numberFormat: Intl.NumberFormat;
+  private readonly locale: string;
+  private readonly dateFormats: Partial<Record<DateStyle, Intl.DateTimeFormat>> = {};
+  private numberFormat: Intl.NumberFormat | undefined;
 
   constructor({ nowMs, locale, zone }: TimeFormatOptions) {
     this.zone = zone !== undefined && isZone(zone) ? zone : undefined;
     this.days = new ZoneDays(this.zone);
     this.nowMs = nowMs;
-    const make = (options: Intl.DateTimeFormatOptions, language = locale): Intl.DateTimeFormat =>
-      new Intl.DateTimeFormat(language, { ...options, timeZone: this.zone ?? 'UTC' });
-    const minute = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
-    const day = { day: 'numeric', month: 'long' } as const;
-    this.timeFormat = make({ ...minute, second: '2-digit' }, 'en-GB');
-    this.minuteFormat = make(minute, 'en-GB');
-    this.dayFormat = make({ ...day, weekday: 'long' });
-    this.dayOfYearFormat = make({ ...day, weekday: 'long', year: 'numeric' });
-    this.shortDayFormat = make(day);
-    this.dateFormat = make({ ...day, year: 'numeric' });
-    this.briefFormat = (year) => make({ day: 'numeric', month: 'short', year });
-    this.numberFormat = new Intl.NumberFormat(locale);
+    this.locale = locale;
+  }
+
+  private format(style: DateStyle, usecs: number): string {
+    const options = dateStyles[style];
+    // A time of day looks the same in every language.
+    this.dateFormats[style] ??= new Intl.DateTimeFormat('hour' in options ? 'en-GB' : this.locale, {
+      ...options,
+      timeZone: this.zone ?? 'UTC',
+    });
+    return this.dateFormats[style].format(usecsToMs(usecs));
   }
 
   count(value: number): string {
+    // An empty tab counts nothing else, and so need not load locale data before it asks AWS.
+    if (value === 0) return '0';
+    this.numberFormat ??= new Intl.NumberFormat(this.locale);
     return this.numberFormat.format(value);
   }
 
@@ -62,12 +70,12 @@ export class TimeFormatter {
 
   /** `03:14:13` */
   time(usecs: number): string {
-    return isDate(usecs) ? this.timeFormat.format(usecsToMs(usecs)) : '';
+    return isDate(usecs) ? this.format('time', usecs) : '';
   }
 
   /** `03:14` */
   minute(usecs: number): string {
-    return isDate(usecs) ? this.minuteFormat.format(usecsToMs(usecs)) : '';
+    return isDate(usecs) ? this.format('minute', usecs) : '';
   }
 
   /** `12 March 2026, 03:14:13.094218 UTC` */
@@ -76,14 +84,13 @@ export class TimeFormatter {
     const fraction = String(((usecs % secondUsecs) + secondUsecs) % secondUsecs).padStart(6, '0');
     const whole = precision === 'minutes' ? this.minute(usecs) : this.time(usecs);
     const time = precision === 'microseconds' ? `${whole}.${fraction}` : whole;
-    return `${this.dateFormat.format(usecsToMs(usecs))}, ${time} ${this.days.offsetName(usecs)}`;
+    return `${this.format('dateWithYear', usecs)}, ${time} ${this.days.offsetName(usecs)}`;
   }
 
   /** `Saturday, 18 April`, with the year unless it is the current one. */
   day(usecs: number): string {
     if (!isDate(usecs)) return l10n.t('Without a time');
-    const format = this.isThisYear(usecs) ? this.dayFormat : this.dayOfYearFormat;
-    return format.format(usecsToMs(usecs));
+    return this.format(this.isThisYear(usecs) ? 'weekday' : 'weekdayWithYear', usecs);
   }
 
   /** The year of a time, Unix ms. */
@@ -124,9 +131,7 @@ export class TimeFormatter {
   /** `2 March – 17 April`; within a day `12 March, 03:05 – 04:00`; within a minute `12 March, 03:05`. */
   span(firstUsecs: number, lastUsecs: number): string {
     if (this.year(usecsToMs(firstUsecs)) < this.year(usecsToMs(lastUsecs))) {
-      return [firstUsecs, lastUsecs]
-        .map((usecs) => this.dateFormat.format(usecsToMs(usecs)))
-        .join(' – ');
+      return [firstUsecs, lastUsecs].map((usecs) => this.format('dateWithYear', usecs)).join(' – ');
     }
     if (this.dayStartUsecs(firstUsecs) !== this.dayStartUsecs(lastUsecs))
       return `${this.date(firstUsecs)} – ${this.date(lastUsecs)}`;
@@ -155,15 +160,14 @@ export class TimeFormatter {
   /** `12 March`, by default with the year unless it is the current one. */
   date(usecs: number, hasYear?: boolean): string {
     if (!isDate(usecs)) return l10n.t('an unknown day');
-    const format = (hasYear ?? !this.isThisYear(usecs)) ? this.dateFormat : this.shortDayFormat;
-    return format.format(usecsToMs(usecs));
+    return this.format((hasYear ?? !this.isThisYear(usecs)) ? 'dateWithYear' : 'date', usecs);
   }
 
   /** For a narrow column: `12 Mar`, with the year as in `date`. */
   shortDate(usecs: number, hasYear?: boolean): string {
     if (!isDate(usecs)) return '';
-    const [own, other] = (this.briefFormats ??= [this.briefFormat(), this.briefFormat('numeric')]);
-    return ((hasYear ?? !this.isThisYear(usecs)) ? other : own)?.format(usecsToMs(usecs)) ?? '';
+    const showsYear = hasYear ?? !this.isThisYear(usecs);
+    return this.format(showsYear ? 'shortDateWithYear' : 'shortDate', usecs);
   }
 
   /** `12 Mar 03:12`, or only the date if that needs a year. */

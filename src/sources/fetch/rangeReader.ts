@@ -1,3 +1,4 @@
+import { backgroundSlicing } from '../../log/collections/slices';
 import type { Clock } from '../clock';
 import type { StoredEvent, StreamName } from '../model/logGroup';
 import { type LogSource, lookUpStream } from '../model/logSource';
@@ -43,6 +44,8 @@ export class RangeReader {
 
   /** Caches a page that was read elsewhere, as `CachingFetcher.keep` does. Throws cache errors. */
   async keep(page: KeptPage): Promise<number | undefined> {
+    // Whoever has read the page shows it first.
+    await backgroundSlicing.pause();
     const stream = await lookUpStream(page.source, page.stream);
     // The stream was replaced after the page had been read.
     if (page.readAtMs < (stream.creationTime ?? 0)) return undefined;
