@@ -105,7 +105,7 @@ describe('the scheduler of the explorer’s model', () => {
     await setImmediate();
     assert.equal(model.facts.state.isTrailReloading, true);
     // The rules are not checked while the log is being read.
-    await update({ isTrailReloading: false, isReading: true });
+    await update({ isTrailReloading: false, isReading: true, now: 2000 });
     scheduler.recheckRules();
     await setImmediate();
     assert.equal(model.facts.state.isTrailReloading, true);
