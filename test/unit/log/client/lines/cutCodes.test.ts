@@ -98,6 +98,24 @@ describe('a whole code', () => {
     it(`stays in “${line}”`, () => assert.deepEqual(codesOf(line), [code]));
 });
 
+describe('a line that counts no failure', () => {
+  for (const line of [
+    'C_Sign CKR_OK: 0 failed',
+    'C_Sign CKR_OK 0 failed',
+    'C_Sign CKR_OK (0 failed)',
+    'C_Sign CKR_OK failed=0',
+    'C_Sign CKR_OK; 5 passed and 0 failed',
+    '0 failed, C_Sign CKR_OK',
+    'C_Initialize CKR_OK. Tests run: 5, Failed: 0',
+    'C_Initialize CKR_OK Passed: 5 Failed: 0.',
+    'C_Initialize CKR_OK - Failed:     0, Passed:     5',
+    'C_Sign batch CKR_OK {"failed":0}',
+    "C_Sign batch CKR_OK {'signed': 5, 'failed': 0}",
+    String.raw`C_Sign batch CKR_OK "{\"failed\":0}"`,
+  ])
+    it(`keeps its success: ${line}`, () => assert.deepEqual(codesOf(line), [0]));
+});
+
 describe('a line that says “failed”', () => {
   for (const line of [
     'C_Sign failed rv=0x00',
@@ -105,6 +123,17 @@ describe('a line that says “failed”', () => {
     'C_Login status=failed-retrying rv=0x0',
     'slot 0 failed: Cfm3Initialize() returned 0',
     'status=failed rv=0x00',
+    'C_Sign failed: 0',
+    'C_Sign(): failed: 0 rv=0x0',
+    'C_Initialize CKR_OK, but the test run failed: 0',
+    'C_Login on slot: 0 failed rv=0x0',
+    'C_Login on slot=0 failed rv=0x0',
+    'C_Login at 10.0.0.0 failed rv=0x0',
+    'C_Sign CKR_OK: 10 failed',
+    'C_Sign CKR_OK, failed: 0.5 %',
+    'C_Sign CKR_OK, failed: 0x30',
+    'C_Sign CKR_OK {"failed":3}',
+    'C_Sign CKR_OK: 0 failed, then C_Logout failed',
     'C_Initialize gave CKR_OK, and then C_OpenSession FAILED',
     'C_Initialize gave CKR_OK, and then C_Sign failed, returning 0x80000fff',
   ])
