@@ -38,6 +38,8 @@ const maxPages = 1000;
 export interface LoginSearchRequest extends RangeRequest {
   /** The start of the period that the range is a part of. No earlier event is asked for if the login is later. Unix ms. */
   readonly periodStartMs: number;
+  /** The pages that earlier searches have read, by their request. Readings that begin at the same time ask the same. */
+  readonly loginPages: Map<string, FoundPage>;
 }
 
 /** A boot of an HSM, as the period shows it. */
@@ -203,8 +205,9 @@ export class LoginSearch {
 
   /** @returns undefined once a search has failed */
   private async readPage(options: SearchOptions): Promise<FoundPage | undefined> {
-    const { source, signal, onRetry } = this.request;
+    const { source, signal, onRetry, loginPages } = this.request;
     const { stream } = this.boot;
+    const key = JSON.stringify([stream.name, options]);
     const retries = new Retries(systemClock, Math.random, onRetry);
     const asked = { ...options, streams: [stream.name], signal };
     const read = async (): Promise<FoundPage | undefined> => {
@@ -218,7 +221,10 @@ export class LoginSearch {
       }
     };
     try {
-      return this.unread === undefined ? await retries.run(read, signal) : undefined;
+      if (this.unread !== undefined) return undefined;
+      const page = loginPages.get(key) ?? (await retries.run(read, signal));
+      if (page !== undefined) loginPages.set(key, page);
+      return page;
     } catch (error) {
       if (!(error instanceof HumanError) && !signal.aborted) throw error;
       const reason = error instanceof HumanError ? error : undefined;

@@ -38,8 +38,6 @@ export class SenderDoubts {
   showAllSenders = true;
   /** Why no range could be read for their senders, as when the streams cannot be listed. */
   listFailure: HumanError | undefined;
-  /** Whether a term of the search matches a name that was read. */
-  hasSeenName = false;
 
   constructor(
     private readonly search: Search,
@@ -48,8 +46,9 @@ export class SenderDoubts {
     this.unknown = new UnknownSenders(search);
   }
 
-  private get asksForUser(): boolean {
-    return this.hasSeenName || usesField(this.search, 'user', 'by');
+  /** Whether the search has a user, or a word that is part of a name that was read. */
+  get asksForUser(): boolean {
+    return this.unknown.names.hasMatch || usesField(this.search, 'user', 'by');
   }
 
   /** Whether a name can change the output. A word counts once a name is known to contain it. */

@@ -1,14 +1,17 @@
 import { indexFetchedEvents } from '../../answers/input/fetchedBatch';
 import { atOnce, type Steps } from '../../log/collections/slices';
-import type { Search } from '../../log/search/search';
+import { leavesOf, type Search } from '../../log/search/search';
 import {
+  type Diagnosis,
   type DiagnosisContext,
   diagnoseWithoutEvents,
+  formatOffer,
   type Matches,
   SearchDiagnoser,
 } from '../../log/search/searchDiagnosis';
 import { ValueTally } from '../../log/search/valueTally';
 import type { EventTable } from '../../log/table/eventTable';
+import { shellQuote } from '../../log/text/printable';
 import { filterEntries } from '../../sources/fetch/newestEvents';
 import type { Io } from '../io';
 import { formatWhereDiagnosis, isScript } from '../options/whereOption';
@@ -52,8 +55,22 @@ export class FetchDiagnosis {
    * @returns empty if there is nothing to say
    */
   conclude(isWhole: boolean, lacksSenders: boolean, io: Pick<Io, 'status'>): string {
+    return formatWhereDiagnosis(this.diagnose(isWhole, lacksSenders, io));
+  }
+
+  /** For the search that `--user` stands for: the options that may have been meant, or else empty. */
+  suggestUsers(isWhole: boolean, io: Pick<Io, 'status'>): string {
+    const { offer } = this.diagnose(isWhole, false, io);
+    if (offer === undefined) return '';
+    const options = leavesOf(this.diagnoser.parse(offer.text).terms).flatMap(({ wanted }) =>
+      wanted.kind === 'user' ? wanted.values.map(({ text }) => `--user ${shellQuote(text)}`) : [],
+    );
+    return options.length === 0 ? '' : formatOffer(offer, options.join(' '));
+  }
+
+  private diagnose(isWhole: boolean, lacksSenders: boolean, io: Pick<Io, 'status'>): Diagnosis {
     const { diagnoser, tally } = this;
-    if (!isWhole && !this.hasEvents) return formatWhereDiagnosis(diagnoseWithoutEvents(this.where));
+    if (!isWhole && !this.hasEvents) return diagnoseWithoutEvents(this.where);
     const tested = isWhole ? 'fetched' : 'too little';
     const context: DiagnosisContext = {
       tested,
@@ -62,6 +79,6 @@ export class FetchDiagnosis {
       lacksSenders,
     };
     const proposals = diagnoser.propose(() => tally.values, context);
-    return formatWhereDiagnosis(diagnoser.conclude(proposals, undefined, context));
+    return diagnoser.conclude(proposals, undefined, context);
   }
 }

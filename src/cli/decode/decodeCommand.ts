@@ -13,9 +13,10 @@ import { type ReplayedFile, withSenders } from '../../answers/logSet/senderAttri
 import { asksForNames } from '../../answers/input/searchedNames';
 import { needsLabels, noSearch } from '../../log/search/search';
 import { SearchedFiles } from '../input/searchedFiles';
+import { withSettledSenders } from '../input/settledSenders';
 import { parseWhere, whereOption } from '../options/whereOption';
 import { formatEventProgress, Progress, trackReading, statusRunner } from '../terminal/progress';
-import type { OutputFormat } from './format';
+import { type OutputFormat, senderShownBy } from './format';
 import { FormattedOutput } from './formattedOutput';
 import { chooseOutputFormat, eventLimit, validatePrintOptions, printOptions } from './printOptions';
 import { tailCount, tailOption, validateTail } from './tailOption';
@@ -72,17 +73,14 @@ export const decodeCommand: CliCommand = {
       args,
       ahead,
       io,
-      format.needsWho,
+      senderShownBy(format),
     );
-    const files =
-      where?.files ??
-      (format.needsWho
-        ? withSenders(named, format.needsEvidence === true, statusRunner(io))
-        : named);
+    const limit = eventLimit(args);
+    const files = where?.files ?? withShownSenders(named, format, limit, io);
     for (const { name } of files) problems.begin(name);
     const output = new FormattedOutput(format, io, tailCount(args));
     try {
-      await print({ files, format, output, limit: eventLimit(args), where, preview }, problems, io);
+      await print({ files, format, output, limit, where, preview }, problems, io);
       // Only --who fails if a file has changed, as its output is evidence. A table tolerates log rotation.
       if (args.values.who === true) for (const file of files) await file.assertUnchanged?.();
     } catch (error) {
@@ -97,6 +95,19 @@ export const decodeCommand: CliCommand = {
     return matchExitCode(where?.hasFound ?? problems.events > 0, code < exitCodes.failed);
   },
 };
+
+function withShownSenders(
+  files: readonly LogFile[],
+  format: OutputFormat,
+  limit: number,
+  io: Io,
+): readonly ReplayedFile[] {
+  if (!format.needsWho) return files;
+  const need = { search: noSearch, shows: senderShownBy(format), limit };
+  return withSenders(files, format.needsEvidence === true, statusRunner(io)).map((file) =>
+    withSettledSenders(file, need, io),
+  );
+}
 
 /** Whether events before the period are needed: senders come from logins, and labels from a key's history. */
 function needsHistory(args: CommandArgs, io: Io): boolean {

@@ -1,3 +1,4 @@
+import type { SenderNeed } from '../../answers/logSet/senderNeed';
 import type { Irregularity } from '../../log/table/irregularity';
 import type { EventFormat } from '../../log/print/eventTemplate';
 import type { LocatedClientLine } from '../../answers/input/clientBatch';
@@ -80,3 +81,9 @@ export const csvWhoFormat: OutputFormat = {
   needsEvidence: true,
   printWho: formatSenderCells,
 };
+
+/** What a format shows of each event's sender. Raw output has no format. */
+export function senderShownBy(format: OutputFormat | undefined): SenderNeed['shows'] {
+  if (format?.needsWho !== true) return 'nothing';
+  return format.needsEvidence === true ? 'name and login' : 'name';
+}

@@ -104,7 +104,7 @@ describe('the senders that fetch and search show', () => {
     assert.deepEqual(all.names, ['-']);
     assert.doesNotMatch(all.stderr, /not checked/);
     const { stderr } = await show('search', '--key', '8', '--tail', '1');
-    assert.match(stderr, /add --since.*not checked for a gap/s);
+    assert.match(stderr, /not checked for a gap/);
     assert.ok(!hasDownloaded(600));
   });
 

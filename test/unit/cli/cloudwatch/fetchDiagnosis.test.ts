@@ -30,6 +30,16 @@ describe('the diagnosis of a search that fetch applies itself', () => {
     });
   }
 
+  it('suggests the name that a misspelt --user resembles, alone and beside another', async () => {
+    const search = (...users: readonly string[]) =>
+      run(['search', '--since', '2020-01-01', ...users.map((user) => `--user=${user}`)]);
+    assert.match((await search('payment_app')).stderr, /Did you mean --user payments_app\?/);
+    const { stderr } = await search('admin', 'payment_app');
+    assert.match(stderr, /Did you mean --user admin --user payments_app\?/);
+    for (const user of ['payments_app', 'nobody'])
+      assert.doesNotMatch((await search(user)).stderr, /Did you mean/);
+  });
+
   it('gives no warning for an excluded user that resembles no name in the log', async () => {
     assert.doesNotMatch((await fetch('login -user:nobody')).stderr, /nobody/);
   });

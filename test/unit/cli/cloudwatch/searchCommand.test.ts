@@ -104,6 +104,7 @@ describe('the search command', () => {
     for (const args of [
       ['--user', hostile],
       ['--key', '987654321'],
+      ['--key', '0x000000003ADE68B1'],
       ['--text', 'Handle : 987654321'],
       ['--pattern', '"987654321"'],
     ]) {
@@ -191,7 +192,7 @@ describe('the search command', () => {
     };
     assert.match(errorFor('--failed'), /specify a log group/);
     assert.match(errorFor('cluster-a'), /something to search for, such as --failed/);
-    assert.match(errorFor('cluster-a', '--key', '0x1'), /--key "0x1" is not a key handle/);
+    assert.match(errorFor('cluster-a', '--key', '0x1g'), /--key "0x1g" is not a key handle/);
     assert.match(
       errorFor('cluster-a', '--opcode', '0x9D'),
       /--opcode "0x9D" is not a known opcode .* --text "\(0x9d\)"$/,

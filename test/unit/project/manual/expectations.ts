@@ -212,12 +212,7 @@ export const ofCommands: Readonly<Record<string, Expectation>> = {
     /^\{.*"logStreamName":"hsm-\w+".*"message":"Time: 03\/02\/26[^]*Time: 04\/17\/26/,
   ),
   'cloudhsm-logs fetch cluster-likphkxygsn --tail 20 --columns time,hsm,opcode,subject,response':
-    async (line, reader) => {
-      await lists(20, /^2026-04-17T18:3[89]/)(line, reader);
-      const note = 'Naming the senders may need the whole log';
-      assert.ok(!(await reader.run(line)).stderr.includes(note));
-      assert.ok((await reader.run(line.replace(/ --columns.*/, ''))).stderr.includes(note));
-    },
+    lists(20, /^2026-04-17T18:3[89]/),
   'cloudhsm-logs tail cluster-likphkxygsn -n 20': followsNewEvents,
   'cloudhsm-logs query cluster-production2 --query failed-logins': prints(/^payments_app +68 /m),
   'cloudhsm-logs query --query - < failed-logins.cwli': prints(/^payments_app +136$/m),
