@@ -139,8 +139,13 @@ async function writeByRenaming(
   }
 }
 
+/** Reads a file again if another process has replaced it by one of another size, which would look like damage. */
 export async function readWholeText(files: CacheFiles, file: string): Promise<string> {
-  return String(await files.read(file, 0, await files.size(file)));
+  const size = await files.size(file);
+  const reading = files.read(file, 0, size);
+  await Promise.allSettled([reading]);
+  const isReplaced = (await files.size(file).catch(ifMissing(size))) !== size;
+  return isReplaced ? readWholeText(files, file) : String(await reading);
 }
 
 /** Creates a file whose name is the record. It has content, because some tools leave empty files out of a copy. */
