@@ -35,7 +35,7 @@ describe('what fetch and search download for senders', () => {
 
   for (const args of [
     ['search', '--opcode', 'CN_DESTROY_OBJECT'],
-    ['search', '--opcode', 'CN_DESTROY_OBJECT', '--user', 'alice', '--tail', '2'],
+    ['search', '--opcode', 'CN_DESTROY_OBJECT', '--user', 'alice', '--tail', '3'],
     ['fetch', '--tail', '1500'],
   ]) {
     it(`reads the log once, although an old login widens the reading: ${args.join(' ')} @slow`, async () => {
