@@ -225,7 +225,7 @@ describe('exporting', () => {
     await writeReport();
     const before = await readdir(folder.fsPath);
     const errors: string[] = [];
-    stubPrompt('showErrorMessage', (text: string) => void errors.push(text));
+    stubPrompt('showErrorMessage', (...texts: string[]) => void errors.push(...texts));
     stubPrompt('showSaveDialog', () => vscode.Uri.joinPath(folder, 'verified.html'));
     stubPrompt('showQuickPick', (items: readonly vscode.QuickPickItem[]) =>
       items.find(({ label }) => /^The whole log|checkpoint\.json$/.test(label)),
@@ -233,7 +233,8 @@ describe('exporting', () => {
     const recover = endpoint.faults.add({ kind: 'expiredToken' });
     try {
       await vscode.commands.executeCommand('cloudhsm.writeAuditReport');
-      assert.match(errors.join(), /^No report was written, .*expired.*“Do not verify”\.$/);
+      assert.match(errors[0] ?? '', /^No report was written\. .*expired.*“Do not verify”\.$/);
+      assert.deepEqual(errors.slice(1), ['Try Again']);
       assert.deepEqual(await readdir(folder.fsPath), before);
       assert.match(await writeReport(), /not verified/);
     } finally {

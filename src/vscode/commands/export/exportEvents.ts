@@ -87,7 +87,7 @@ function* mergeClientRows(
 async function confirmPartialExport({ logs }: EventList): Promise<boolean> {
   const missing = listMissing(logs);
   if (missing.length === 0) return true;
-  const question = vscode.l10n.t('Export although events are missing?');
+  const question = vscode.l10n.t('Export although events may be missing?');
   const yes = vscode.l10n.t('Export What Is Shown');
   return withFocus(() => confirm(question, missing.join('\n\n'), yes));
 }

@@ -7,6 +7,7 @@ import { formatCheckpoint } from '../../../cluster/checkpoints/checkpointFile';
 import { HumanError } from '../../../sources/humanError';
 import { baseName } from '../../addresses/tabName';
 import { findUnusedFile, writeFileAtomically } from '../../files/atomicFiles';
+import { remedyButton } from '../../ui/remedies';
 import type { CommandContext } from '../context';
 import { findCheckpointFile, rememberReference } from '../record/referencePick';
 import { compareStored } from '../record/storedComparison';
@@ -38,10 +39,12 @@ export async function verifyForReport(
 function sayNoReportWritten(error: unknown): never {
   if (!(error instanceof HumanError)) throw error;
   const message = vscode.l10n.t(
-    'No report was written, because the log could not be verified. {0} For a report without verification, run Write Report again and choose “Do not verify”.',
+    'No report was written. {0} For a report without verification, try again and choose “Do not verify”.',
     error.message,
   );
-  throw new HumanError(message, error.remedy, error);
+  // Without a button, VS Code shows only the first line of a message.
+  const remedy = remedyButton(error) === undefined ? 'retry' : error.remedy;
+  throw new HumanError(message, remedy, error);
 }
 
 /** Writes a checkpoint beside its report. It never replaces one, which may be the only proof. */
