@@ -67,11 +67,11 @@ describe('a jump to an event inside a collapsed row', () => {
   });
 
   it('stays in sight when the order is turned', async () => {
-    await decodeFrom('0x5');
+    await decodeFrom('0x64');
     for (const order of ['ascending', 'descending']) {
       await explorer.page.locator('.events [aria-sort] button').first().click();
       await explorer.page.locator(`.events [aria-sort="${order}"]`).waitFor();
-      await waitForEvent('0x5');
+      await waitForEvent('0x64');
     }
   });
 
