@@ -30,18 +30,11 @@ function tutorialButton() {
   return button;
 }
 
-/** @param {vscode.ExtensionContext} context */
-module.exports.activate = async ({
-  extensionUri,
-  globalStorageUri,
-  subscriptions,
-  workspaceState,
-}) => {
-  const tutorial = vscode.Uri.joinPath(extensionUri, '../../../docs/tutorial.md');
-  subscriptions.push(
-    vscode.commands.registerCommand('opener.openTutorial', () => openTutorial(tutorial)),
-    tutorialButton(),
-  );
+/**
+ * Does nothing after a reload of the window, which restores the user's own tabs.
+ * @param {vscode.ExtensionContext} context
+ */
+async function showSampleOnce({ globalStorageUri, workspaceState }) {
   const sampleLog = vscode.workspace.getConfiguration('opener').get('sampleLog');
   // Each `npm start` has a new profile folder, while a browser may keep the state of an earlier one.
   const profile = globalStorageUri.path;
@@ -50,4 +43,14 @@ module.exports.activate = async ({
   await vscode.commands.executeCommand('cloudhsm.showSample');
   const behind = { background: true, preview: false, preserveFocus: true };
   await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(sampleLog), behind);
+}
+
+/** @param {vscode.ExtensionContext} context */
+module.exports.activate = async (context) => {
+  const tutorial = vscode.Uri.joinPath(context.extensionUri, '../../../docs/tutorial.md');
+  await showSampleOnce(context);
+  context.subscriptions.push(
+    vscode.commands.registerCommand('opener.openTutorial', () => openTutorial(tutorial)),
+    tutorialButton(),
+  );
 };
