@@ -6,7 +6,6 @@ import * as l10n from '@vscode/l10n';
 import { formatDayNumber } from '../../cluster/checkpoints/checkpoint';
 import { type CheckpointTest, isChangedOrMissing } from '../../cluster/checkpoints/checkpointTest';
 import { sumEvents } from '../../cluster/checkpoints/verifiedShare';
-import { shellQuote } from '../../log/text/printable';
 import { formatEventCount } from '../../log/text/quantities';
 
 export interface ExpiryAdvice {
@@ -42,15 +41,4 @@ export function adviseOnExpiry({ ranges, shortened }: CheckpointTest): ExpiryAdv
     formatEventCount(sumEvents(givenUp)),
   );
   return { explanation, since };
-}
-
-export function formatVerifyCommand(
-  logs: readonly string[],
-  checkpoint: string,
-  { since, until }: { readonly since?: string | undefined; readonly until?: string | undefined },
-): string {
-  const words = ['cloudhsm-logs', 'verify', ...logs, '--against', checkpoint];
-  if (since !== undefined) words.push('--since', since);
-  if (until !== undefined) words.push('--until', until);
-  return words.map(shellQuote).join(' ');
 }

@@ -27,8 +27,8 @@ export function computeExpiry(
   const { days, readAtMs } = present;
   // The saved period may have applied until just now, but it deleted nothing newer than the oldest event.
   const sinceSaved = Math.min(keptFromMs(readAtMs, saved?.days ?? days), oldestMs + maxLingerMs);
-  const savedMs = saved && !isUnenforced(saved.before, oldestMs) ? saved.before : -Infinity;
-  return { days, before: Math.max(keptFromMs(readAtMs, days), sinceSaved, savedMs) };
+  const before = Math.max(keptFromMs(readAtMs, days), sinceSaved, saved?.before ?? -Infinity);
+  return { days, before };
 }
 
 /**

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
+import { dayMs } from '../../../../src/log/time/units';
+import { mapCallParts } from '../../../../src/sources/clusterHealth/cachedCalls';
 import {
   AuditedGroup,
   dayToMs,
@@ -8,6 +10,7 @@ import {
   march,
   policyCall,
   retentionSet,
+  savedTrail,
   streamDeleted,
   trailRecord,
   type TrailRecord,
@@ -127,9 +130,39 @@ describe('overlapping account policies', () => {
       }
   });
 
-  it('do not hide a deletion that is undone before anyone reads the retention', async () => {
-    const calls = [keep, named('keep', 70), named('keep', 75, 400)];
-    assert.deepEqual(listChanges(await auditGroup(calls, 400, 'keep')), ['medium 70', 'low 75']);
+  it('give a deletion the level of the next reading, unless a call shows a shorter period', async () => {
+    const calls = [keep, named('keep', 70), retentionSet(85, 731)];
+    assert.deepEqual(listChanges(await auditGroup(calls, 731)), ['low 70', 'low 85']);
+    const cut = [retentionSet(30, 7), ...calls];
+    assert.deepEqual(listChanges(await auditGroup(cut, 731)), ['medium 70', 'low 85']);
+  });
+
+  it('hide no cut behind a policy that a cache once read, and that has gone unseen', async () => {
+    const group = new AuditedGroup(named('short', 70, 30));
+    const readings = [{ atMs: dayToMs(-100), retentionMs: 3653 * dayMs, policy: 'keep' }];
+    const calls = mapCallParts(() => ({ value: [], covered: [] }));
+    group.cache = { add: () => Promise.resolve({ calls, readings, problems: [] }) };
+    Object.assign(group, { retentionDays: 30, retentionPolicy: 'short' });
+    assert.deepEqual(listChanges(await group.audit(march)), ['medium 70']);
+  });
+
+  it('hide no cut behind a policy that may have been created in a time without calls', async () => {
+    const audit = async (lastDay: number) => {
+      const group = new AuditedGroup();
+      const Records = [named('short', 70, 30)];
+      group.files = { march: JSON.stringify({ Records }), monitor: savedTrail(59, lastDay) };
+      Object.assign(group, { retentionDays: 3653, retentionPolicy: 'keep' });
+      return listChanges(await group.audit({ ...march, safety: await group.lookUp(250) }));
+    };
+    assert.deepEqual([await audit(90), await audit(170)], [['medium 70'], ['low 70']]);
+  });
+
+  it('hide no cut behind a policy for new log groups that applies only later', async () => {
+    const calls = [keep, forNewGroups(30, 3653), named('keep', 70, 30), policyCall(75, 3653)];
+    assert.deepEqual(listChanges(await auditGroup(calls, 3653, 'central')), [
+      'medium 70',
+      'low 75',
+    ]);
   });
 
   it('hide no cut behind a long policy that may be for other log groups', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cpSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { logGroup } from '../../../fixtures/containers/storedEvents';
 import { runOnDisk } from '../fakeIo';
 import { parseAudit } from '../trailCalls';
@@ -125,8 +125,24 @@ describe('the retention that a cache has read @slow', () => {
       const verify = (day: number) => runOnDisk(['verify', logGroup, '--against', pathOf(day)]);
       assert.equal((await verify(22)).code, 0);
       deleteEndedStream(0);
-      assert.match((await verify(21)).stdout, / 14 missing/);
-      assert.match((await verify(22)).stdout, / 20 missing/);
+      for (const day of [21, 22]) assert.match((await verify(day)).stdout, / 20 missing/);
+      const renewal = await runOnDisk(['checkpoint', logGroup, '--previous', pathOf(22)]);
+      assert.equal(renewal.code, 1);
+    });
+
+    it('explains what the listed streams lack, even if another is slow to expire', async () => {
+      group.retentionDays = 10;
+      await group.writeCheckpoints(9);
+      group.goTo(18, 0);
+      const file = group.pathOf('checkpoint.json');
+      writeFileSync(file, (await runOnDisk(['checkpoint', logGroup, '--previous', file])).stdout);
+      group.retentionDays = 400;
+      group.goTo(19, 2);
+      const { store } = group.endpoint;
+      for (const hsm of others)
+        store.stream(store.group(logGroup), hsm).events.expire(Date.UTC(2026, 2, 9));
+      const { code, stdout } = await runOnDisk(['verify', logGroup, '--against', file]);
+      assert.equal(code, 0, stdout);
     });
   });
 });
