@@ -98,6 +98,22 @@ describe('the audit of a month that has ended @slow', () => {
     assert.doesNotMatch(await readPage(logGroup), /CloudTrail/);
   });
 
+  it('says so too beside a call of another region', async () => {
+    await group.fillCache([33]);
+    const call = { eventSource: 'cloudhsm.amazonaws.com', eventName: 'DeleteBackup' };
+    const more = {
+      eventVersion: '1.08',
+      eventTime: '2026-03-10T12:00:00Z',
+      awsRegion: 'eu-west-3',
+    };
+    const trail = group.pathOf('trail.json');
+    writeFileSync(trail, JSON.stringify({ Records: [{ ...call, ...more }] }));
+    assert.match(
+      await readPage(group.pathOf('cache'), trail),
+      /CloudTrail’s calls .*were not read/,
+    );
+  });
+
   it('says so too beside calls of another time, but not beside a trail’s calls of the period', async () => {
     const files = group.saveFiles(40);
     const trail = group.pathOf('trail.json');

@@ -81,6 +81,12 @@ describe('the retention that a cache has read @slow', () => {
     }
 
     const fill = () => ['summary', logGroup, '--cache', cache];
+    const pathOf = (day: number): string => group.pathOf(`${day}.json`);
+    const renew = (day: number) => [
+      ...['checkpoint', logGroup, '-o', pathOf(day)],
+      ...(day === 20 ? [] : ['--previous', pathOf(day - 1)]),
+    ];
+    const verify = (day: number) => runOnDisk(['verify', logGroup, '--against', pathOf(day)]);
     const brief = [[20, 400, 0] as const, [21, 1, 0] as const];
     const raised = [22, 400, 0] as const;
 
@@ -116,18 +122,19 @@ describe('the retention that a cache has read @slow', () => {
     });
 
     it('excuses no later deletion through a checkpoint either', async () => {
-      const pathOf = (day: number): string => group.pathOf(`${day}.json`);
-      const renew = (day: number) => [
-        ...['checkpoint', logGroup, '-o', pathOf(day)],
-        ...(day === 20 ? [] : ['--previous', pathOf(day - 1)]),
-      ];
       await runNights(renew, [...brief, raised]);
-      const verify = (day: number) => runOnDisk(['verify', logGroup, '--against', pathOf(day)]);
       assert.equal((await verify(22)).code, 0);
       deleteEndedStream(0);
       for (const day of [21, 22]) assert.match((await verify(day)).stdout, / 20 missing/);
       const renewal = await runOnDisk(['checkpoint', logGroup, '--previous', pathOf(22)]);
       assert.equal(renewal.code, 1);
+    });
+
+    it('excuses no deletion of the only old stream, once the checkpoint is renewed', async () => {
+      for (const hsm of others) group.remove(hsm, 0, 19);
+      await runNights(renew, [...brief, raised]);
+      deleteEndedStream(0);
+      assert.match((await verify(22)).stdout, / 20 missing/);
     });
 
     it('explains what the listed streams lack, even if another is slow to expire', async () => {

@@ -91,6 +91,13 @@ describe('a repeated fetch with --format cloudwatch and --output @slow', () => {
     assert.match(await assertKept(), /2 events of hsm-c+ \(2026-03-01\)/);
   });
 
+  it('keeps the file of “--limit” from a log that begins earlier, as in another region', async () => {
+    await saveOn(15, '--limit', '6');
+    group.retentionDays = 30;
+    group.goTo(16);
+    assert.match(await assertKept('--limit', '6'), /may be the only copy/);
+  });
+
   it('keeps the file after the retention was shortened, also if it was raised again', async () => {
     await saveOn(15);
     for (const days of [3, 10]) {
