@@ -5,7 +5,8 @@
 import * as path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../log/collections/maps';
-import type { MsRange } from '../../log/time/units';
+import { keptFromMs } from '../../log/retention/periods';
+import { dayMs, type MsRange } from '../../log/time/units';
 import { CacheDirectory, type DirectoryOptions } from '../cache/cacheDirectory';
 import { type CacheFiles, ifMissing } from '../cache/cacheFiles';
 import { groupKey, labelFileName, type StreamLabel, writeLabel } from '../cache/streamLabel';
@@ -95,14 +96,14 @@ async function compareReadings(
     await limitTallies(files, cache.folder, names, Math.min(firstEventMs, firstKept));
     const readings = cache.listSegments().map(({ readAtMs }) => readAtMs);
     if (readings.length === 0) continue;
-    const keptFromMs = Math.floor(Math.min(...readings) - shortestMs);
-    const startMs = Math.min(firstEventMs, Math.max(firstKept, keptFromMs));
+    const firstReadFromMs = Math.floor(keptFromMs(Math.min(...readings), shortestMs / dayMs));
+    const startMs = Math.min(firstEventMs, Math.max(firstKept, firstReadFromMs));
     const markers = await readLapseMarkers(files, cache.folder);
     const unread = findUnreadTimes({ cache, ...(await readTallies(files, cache.folder)) });
     marked.push(...markers);
     seen.push(...subtractRanges({ ...allTime, from: startMs }, [...markers, ...unread]));
     latestStartMs = Math.max(latestStartMs, startMs);
-    expiredBeforeMs = Math.max(expiredBeforeMs, Math.min(startMs, keptFromMs));
+    expiredBeforeMs = Math.max(expiredBeforeMs, Math.min(startMs, firstReadFromMs));
   }
   const between = {
     from: Math.min(latestStartMs, ...seen.map(({ from }) => from)),
