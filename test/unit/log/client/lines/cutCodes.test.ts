@@ -137,6 +137,8 @@ describe('a line that says “failed”', () => {
     'C_Sign on key 7, failed: 0 rv=0x0',
     'C_Login reader: 0 failed rv=0x0',
     'C_Login - 0 failed rv=0x0',
+    'C_Login on reader: 0 failed with rv=0x0',
+    'C_Sign on worker: 0 failed, returning 0x00000000',
     'C_Login slot [0 failed] rv=0x0',
     'C_Login at 10.0.0.0 failed rv=0x0',
     'C_Sign CKR_OK: 10 failed',
