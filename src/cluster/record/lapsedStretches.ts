@@ -30,11 +30,18 @@ export class LapsePlacer {
     });
   }
 
-  /** A log has all the time from its first to its last event. What it lacks there is missing, and has not lapsed. */
-  private listHeldTimes(log: RecordLog, { name }: Hsm): readonly UsecsRange[] {
+  /**
+   * A log has all the time from its first to its last event, and after an end marker. What it lacks there is missing, and
+   * has not lapsed.
+   */
+  private listHeldTimes(
+    log: RecordLog,
+    { name, endedUsecs = Infinity }: Hsm,
+  ): readonly UsecsRange[] {
     const span = getOrAdd(this.spans, log, () => findSpans(log)).get(name);
     const leftOut = log.leftOut?.filter(({ hsm = name }) => hsm === name);
-    return span ? new UnreadTimes(leftOut).readParts(span.from, span.to) : [];
+    if (span === undefined) return [];
+    return new UnreadTimes(leftOut).readParts(span.from, span.to > endedUsecs ? Infinity : span.to);
   }
 }
 

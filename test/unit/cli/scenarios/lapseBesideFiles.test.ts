@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { logGroup } from '../../../fixtures/containers/storedEvents';
 import { ExpiringGroup, hsms } from '../audit/expiringGroup';
 import { runOnDisk } from '../fakeIo';
 
@@ -117,6 +118,24 @@ describe('a cache that has missed the days 5 to 15, beside other logs @slow', ()
       save(second, cut);
       assert.equal((await audit()).code, 1);
     });
+
+  it('reports nothing for an HSM whose file has its end marker before those days', async () => {
+    const events = group.streams.get(second)!.slice(0, 8);
+    const { timestamp, message } = events.pop()!;
+    group.streams.set(second, events);
+    await group.fillCache([5]);
+    group.streams.delete(second);
+    group.endpoint.store.deleteStream(logGroup, second);
+    await group.fillCache([25]);
+    const marker = message
+      .replace('CN_LOGIN (0xd)', 'END_MARKER_OPCODE (0xffff)')
+      .replace(/Log type[^]*/, 'Log type : MINIMAL_LOG_ENTRY (0)\n');
+    save(first, whole);
+    assert.match((await audit()).found.join(), /^not-audited hsm-b+ /);
+    group.streams.set(second, [...events, { timestamp, message: marker }]);
+    save(second, [0, 4]);
+    assert.deepEqual((await audit()).found, []);
+  });
 
   it('keeps the time before a restart, whose events no number counts', async () => {
     const events = group.streams.get(second)!;
