@@ -137,6 +137,16 @@ describe('overlapping account policies', () => {
     assert.deepEqual(listChanges(await auditGroup(cut, 731)), ['medium 70', 'low 85']);
   });
 
+  it('hide no cut behind a short period of the log group, which its events show to be overridden', async () => {
+    const audit = async (firstDay: number) => {
+      const calls = [retentionSet(20, 7), policyCall(92, 30), policyCall(96, 400)];
+      const group = new AuditedGroup(...calls).expireBefore(firstDay);
+      Object.assign(group, { retentionDays: 400, retentionPolicy: 'central' });
+      return listChanges(await group.audit(march));
+    };
+    assert.deepEqual([await audit(66), await audit(85)], [['medium 92'], []]);
+  });
+
   it('hide no cut behind a policy that a cache once read, and that has gone unseen', async () => {
     const group = new AuditedGroup(named('short', 70, 30));
     const readings = [{ atMs: dayToMs(-100), retentionMs: 3653 * dayMs, policy: 'keep' }];
