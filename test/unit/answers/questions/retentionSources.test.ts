@@ -137,14 +137,17 @@ describe('overlapping account policies', () => {
     assert.deepEqual(listChanges(await auditGroup(cut, 731)), ['medium 70', 'low 85']);
   });
 
-  it('hide no cut behind a short period of the log group, which its events show to be overridden', async () => {
-    const audit = async (firstDay: number) => {
-      const calls = [retentionSet(20, 7), policyCall(92, 30), policyCall(96, 400)];
-      const group = new AuditedGroup(...calls).expireBefore(firstDay);
-      Object.assign(group, { retentionDays: 400, retentionPolicy: 'central' });
-      return listChanges(await group.audit(march));
-    };
-    assert.deepEqual([await audit(66), await audit(85)], [['medium 92'], []]);
+  it('are no cut if they raise a short period, although saved events are older than that', () => {
+    const calls = [retentionSet(20, 7), policyCall(92, 30), policyCall(96, 400)];
+    assert.deepEqual(listChanges(auditFiles(calls, {}, 66)), []);
+  });
+
+  it('hide no cut whose period cannot be read, although saved events are older than the last period', async () => {
+    const policy = { policyName: 'central', policyType: 'RETENTION_POLICY', policyDocument: '{' };
+    const unread = trailRecord(92, 'logs:PutAccountPolicy', policy);
+    const group = new AuditedGroup(retentionSet(20, 14), unread).expireBefore(66);
+    Object.assign(group, { retentionDays: 7, retentionPolicy: 'central' });
+    assert.deepEqual(listChanges(await group.audit(march)), ['medium 92']);
   });
 
   it('hide no cut behind a policy that a cache once read, and that has gone unseen', async () => {
