@@ -150,6 +150,29 @@ describe('overlapping account policies', () => {
     assert.deepEqual(listChanges(await group.audit(march)), ['medium 92']);
   });
 
+  it('hide no cut behind a short period of the log group, set before the policy had taken effect', async () => {
+    const cut = [policyCall(20, 400), retentionSet(20.5, 7), policyCall(92, 30)];
+    const raised = [...cut, policyCall(96, 400)];
+    assert.deepEqual(listChanges(await auditGroup(cut, 30, 'central')), ['medium 92']);
+    assert.deepEqual(listChanges(await auditGroup(raised, 400, 'central')), ['medium 92']);
+  });
+
+  it('take no raise for a cut after a long period that was set so early', async () => {
+    const calls = [policyCall(20, 20), retentionSet(20.5, 400), policyCall(92, 30)];
+    assert.deepEqual(listChanges(await auditGroup(calls, 30, 'central')), []);
+  });
+
+  it('do not end a new policy’s cut at a long period of the log group that follows at once', async () => {
+    const calls = [retentionSet(20, 400), policyCall(92, 35), retentionSet(92.5, 400)];
+    assert.deepEqual(listChanges(await auditGroup(calls, 35, 'central')), ['medium 92']);
+  });
+
+  it('hide no cut of a policy whose earlier criteria are not understood', async () => {
+    const criteria = { selectionCriteria: 'LogGroupNamePrefix NOT IN ["/aws/lambda"]' };
+    const calls = [policyCall(15, 400, criteria), retentionSet(20, 7), policyCall(92, 30)];
+    assert.deepEqual(listChanges(await auditGroup(calls, 30, 'central')), ['medium 92']);
+  });
+
   it('hide no cut behind a policy that a cache once read, and that has gone unseen', async () => {
     const group = new AuditedGroup(named('short', 70, 30));
     const readings = [{ atMs: dayToMs(-100), retentionMs: 3653 * dayMs, policy: 'keep' }];
@@ -157,6 +180,15 @@ describe('overlapping account policies', () => {
     group.cache = { add: () => Promise.resolve({ calls, readings, problems: [] }) };
     Object.assign(group, { retentionDays: 30, retentionPolicy: 'short' });
     assert.deepEqual(listChanges(await group.audit(march)), ['medium 70']);
+  });
+
+  it('hide no cut of a period that a cache has read without its policy’s name', async () => {
+    const group = new AuditedGroup(named('short', 20, 14), named('keep', 92, 30)).expireBefore(66);
+    const readings = [{ atMs: dayToMs(30), retentionMs: 400 * dayMs }];
+    const calls = mapCallParts(() => ({ value: [], covered: [] }));
+    group.cache = { add: () => Promise.resolve({ calls, readings, problems: [] }) };
+    Object.assign(group, { retentionDays: 30, retentionPolicy: 'keep' });
+    assert.deepEqual(listChanges(await group.audit(march)), ['medium 92']);
   });
 
   it('hide no cut behind a policy that may have been created in a time without calls', async () => {
