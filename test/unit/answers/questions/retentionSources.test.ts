@@ -191,6 +191,16 @@ describe('overlapping account policies', () => {
     assert.deepEqual(listChanges(await group.audit(march)), ['medium 92']);
   });
 
+  it('are no cut if a reading shows that their earlier, longer version did not apply', async () => {
+    const criteria = { selectionCriteria: 'LogGroupNamePrefix NOT IN ["/aws/cloudhsm"]' };
+    const group = new AuditedGroup(policyCall(20, 400, criteria), policyCall(92, 30));
+    const readings = [{ atMs: dayToMs(88), retentionMs: 14 * dayMs, policy: null }];
+    const calls = mapCallParts(() => ({ value: [], covered: [] }));
+    group.cache = { add: () => Promise.resolve({ calls, readings, problems: [] }) };
+    Object.assign(group.expireBefore(78), { retentionDays: 30, retentionPolicy: 'central' });
+    assert.deepEqual(listChanges(await group.audit(march)), []);
+  });
+
   it('hide no cut behind a policy that may have been created in a time without calls', async () => {
     const audit = async (lastDay: number) => {
       const group = new AuditedGroup();
