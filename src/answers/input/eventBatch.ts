@@ -25,6 +25,8 @@ export interface BatchContext {
   readonly who?: ((row: number) => SenderView) | undefined;
   /** Whether a row arrived late, so that newer events may precede it. */
   readonly isLate?: ((row: number) => boolean) | undefined;
+  /** Whether only a cache has a row, although it has not expired. */
+  readonly isLost?: ((row: number) => boolean) | undefined;
   /** The batch that this one was selected from. */
   readonly whole?: EventBatch;
 }

@@ -46,13 +46,18 @@ export function indexFetchedEvents(entries: readonly PrintedEvent[]): EventBatch
     texts.push({ before, line: undefined, text: text.slice(0, strayLength), stream, timeUsecs });
   }
   const bytes = texts.reduce((sum, { text }) => sum + Buffer.byteLength(text), 0);
-  const isLate = entries.some((one) => one.isLate === true)
-    ? (at: number) => entries[entryOf(at)]?.isLate === true
-    : undefined;
+  const createMarkTest = (mark: 'isLate' | 'isLost') =>
+    entries.some((one) => one[mark] === true)
+      ? (at: number) => entries[entryOf(at)]?.[mark] === true
+      : undefined;
   // Only a stream that was listed has an ARN.
   const stream: Partial<LogStream> | undefined = entries[0]?.stream;
   return new EventBatch(
     { ...part, rest: { bytes, places: texts.length, texts, skipped: 0 } },
-    { isLate, arn: stream?.arn ?? stream?.cluster?.arn },
+    {
+      isLate: createMarkTest('isLate'),
+      isLost: createMarkTest('isLost'),
+      arn: stream?.arn ?? stream?.cluster?.arn,
+    },
   );
 }

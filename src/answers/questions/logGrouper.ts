@@ -25,6 +25,8 @@ export interface GroupedLogs {
   readonly boots: readonly BootDays[];
   /** The boots of the log group alone, if files were read with it. */
   readonly groupBoots?: readonly BootDays[] | undefined;
+  /** The cached events that CloudWatch has lost. They are in none of the other boots. */
+  readonly lostBoots?: readonly BootDays[];
   readonly cluster: string | undefined;
   /** The number of events that belong to no day. */
   readonly untimed: number;
@@ -36,6 +38,7 @@ export interface GroupedLogs {
 /** Groups events by boot and day as their logs are read. */
 export class LogGrouper {
   private readonly grouped = new EventsByBoot();
+  private readonly lost = new EventsByBoot();
   private readonly clusters = new Set<string>();
   private readonly originals = new Set<LogFile>();
   private readonly untimed = new Map<LogFile, number>();
@@ -48,8 +51,17 @@ export class LogGrouper {
 
   /** @throws DamagedFile if the file has lost the text that the HSM wrote */
   add(file: LogFile, batch: Batch): void {
-    if (batch.client !== undefined || batch.length === 0) return;
-    if (isLogGroup(file)) this.ofGroup?.add(file, batch);
+    if (batch.client !== undefined) return;
+    const { isLost, stream } = batch.context;
+    if (isLost === undefined) return this.addKept(file, batch);
+    const rows = Uint32Array.from({ length: batch.length }, (_, row) => row);
+    groupLogEvents(this.lost, batch.select(rows.filter(isLost)).part, stream);
+    this.addKept(file, batch.select(rows.filter((row) => !isLost(row))));
+  }
+
+  private addKept(file: LogFile, batch: EventBatch): void {
+    if (batch.length === 0) return;
+    if (isLogGroup(file)) this.ofGroup?.addKept(file, batch);
     if (!this.originals.has(file) && hasOriginalText(batch)) this.originals.add(file);
     for (const cluster of clustersOf(batch)) this.clusters.add(cluster);
     const untimed = groupLogEvents(this.grouped, batch.part, batch.context.stream);
@@ -88,6 +100,7 @@ export class LogGrouper {
     return {
       boots: this.grouped.boots,
       groupBoots: this.ofGroup?.grouped.boots,
+      lostBoots: this.lost.boots,
       cluster,
       untimed,
       hasUnread: unread.length > 0,

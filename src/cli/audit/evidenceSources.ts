@@ -77,6 +77,7 @@ function copyStream(
   const text = joinMessages(events);
   const logGroup = logGroupNameOf(cluster.logGroup);
   const cached = entries.filter(({ isCached }) => isCached);
+  const lost = cached.filter(({ isLost }) => isLost).length;
   const [first, last] = [cached[0], cached.at(-1)].map(
     (one) => one && isoMicroseconds(msToUsecs(one.event.timestamp)),
   );
@@ -92,7 +93,14 @@ function copyStream(
       whole: true,
       complete: true,
       arn,
-      ...(cached.length > 0 && { fromCache: { events: cached.length, first, last } }),
+      ...(cached.length > 0 && {
+        fromCache: {
+          events: cached.length,
+          first,
+          last,
+          ...(lost > 0 && { lostByCloudWatch: lost }),
+        },
+      }),
     },
   };
 }

@@ -44,6 +44,16 @@ export function touchesDay({ from, to }: UsecsRange, day: number): boolean {
   return (day + 1) * dayUsecs > from && day * dayUsecs < to;
 }
 
+/** @param counts by UTC days since 1970. Only the days that the period touches are added. */
+export function sumDays(
+  counts: ReadonlyMap<number, number> | undefined,
+  period: UsecsRange,
+): number {
+  let sum = 0;
+  for (const [day, events] of counts ?? []) if (touchesDay(period, day)) sum += events;
+  return sum;
+}
+
 export function sumEvents(ranges: readonly ComparedRange[]): number {
   return ranges.reduce((sum, { events }) => sum + events, 0);
 }

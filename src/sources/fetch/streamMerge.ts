@@ -10,6 +10,8 @@ export interface StreamEvent {
   readonly event: StoredEvent;
   /** Marks an event of `--cache` where it matters that the service did not return it. */
   readonly isCached?: true;
+  /** Marks such an event that has not expired. It is audited, but never counts as verified. */
+  readonly isLost?: true;
 }
 
 const batchSize = 2000;

@@ -11,7 +11,7 @@ import {
 } from '../../../log/text/quantities';
 import { dayUsecs, msToUsecs } from '../../../log/time/units';
 import { isChangedOrMissing } from '../../checkpoints/checkpointTest';
-import { joinComparedRanges } from '../../checkpoints/ranges';
+import { countAbsentEvents, joinComparedRanges } from '../../checkpoints/ranges';
 import { listFailedClaims } from '../../findings/detect/assumptions/assumptions';
 import { joinSentences } from '../../phrases';
 import { distinct } from '../../series';
@@ -105,9 +105,9 @@ function buildTimeline(hsms: readonly Hsm[], input: DocumentFacts): TimelineBloc
     const first = Math.max(beginUsecs, Math.min(...own.map((hsm) => hsm.firstUsecs)));
     const last = Math.min(endUsecs, Math.max(...own.map((hsm) => hsm.lastUsecs)));
     const gaps = group.flatMap((name) => facts.gapsBetween(facts.fromUsecs, endUsecs, name));
-    const gone = (checkpoint?.ranges ?? [])
-      .filter(({ verdict, boot }) => verdict === 'missing' && group.includes(boot.hsm ?? ''))
-      .reduce((sum, range) => sum + range.events, 0);
+    const gone = countAbsentEvents(
+      (checkpoint?.ranges ?? []).filter(({ boot }) => group.includes(boot.hsm ?? '')),
+    );
     return [
       group.length === 1
         ? printable(lastPathPart(group.join()), 24)
@@ -164,7 +164,13 @@ function buildSegments(
   { facts, verdict, checkpoint, beginUsecs }: DocumentFacts,
 ): readonly BarSegment[] {
   const own = names.flatMap((name) => hsms.get(name) ?? []);
-  const runs = joinComparedRanges(checkpoint?.ranges ?? []).filter(({ first }) =>
+  // What a cache has made up for is no gap.
+  const ranges = (checkpoint?.ranges ?? []).filter(({ events, cached = 0 }) => cached < events);
+  const forged = checkpoint?.cacheDifferences?.map((one) => ({
+    ...one,
+    verdict: 'changed' as const,
+  }));
+  const runs = joinComparedRanges([...ranges, ...(forged ?? [])]).filter(({ first }) =>
     names.includes(first.boot.hsm ?? ''),
   );
   const compared = (wanted: string, kind: BarSegment['kind']): BarSegment[] =>

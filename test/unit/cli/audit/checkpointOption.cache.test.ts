@@ -71,7 +71,11 @@ describe('a log group of which two thirds have expired @slow', () => {
       await group.fillCache(nights);
       for (const hsm of hsms) group.remove(hsm, 0, 22);
       const outcome = await audit();
-      assertOutcome(outcome, 1, /4 events of hsm-a+ are gone \(2026-03-21 to 2026-03-22,/);
+      assertOutcome(
+        outcome,
+        1,
+        /CloudWatch has lost 4 events of hsm-a+ \(2026-03-21 to 2026-03-22,/,
+      );
       assert.doesNotMatch(outcome.stdout, /that the local copy has/);
     });
 
@@ -234,7 +238,11 @@ describe('a log group of which two thirds have expired @slow', () => {
         await raiseAndWriteCheckpoint();
         group.remove(first, 20, 20.5);
         group.goTo(31, 20);
-        assertOutcome(await group.auditWithCache(), 1, /An event of hsm-a+ is gone \(2026-03-21,/);
+        assertOutcome(
+          await group.auditWithCache(),
+          1,
+          /CloudWatch has lost 1 event of hsm-a+ \(2026-03-21,/,
+        );
       });
     }
 

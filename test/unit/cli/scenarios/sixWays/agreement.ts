@@ -30,6 +30,17 @@ export function findDisagreements(
   });
 }
 
+/** With a checkpoint, an audit has every incident that it has without one. No history edits an event. */
+export function findTakenIncidents(plain: Verdict, verified: Verdict): readonly string[] {
+  const isKept = (finding: Finding): boolean =>
+    verified.findings?.some(
+      (twin) => twin.incident === finding.incident && rankOf(twin) >= rankOf(finding),
+    ) === true;
+  return (plain.findings ?? [])
+    .filter((finding) => finding.incident !== null && !isKept(finding))
+    .map((finding) => `${finding.subject}: a checkpoint takes away ${formatGrade(finding)}`);
+}
+
 function formatGrade(finding: Finding | undefined): string {
   return finding === undefined ? 'nothing' : `${finding.level} (${finding.incident})`;
 }

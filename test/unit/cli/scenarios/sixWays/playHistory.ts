@@ -1,6 +1,6 @@
 /** Plays a history on the endpoint: first the nights, and then an audit of the month by each way. */
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import { dayMs } from '../../../../../src/log/time/units';
 import { type Endpoint, startEndpoint } from '../../../../endpoint/server';
@@ -10,13 +10,19 @@ import { type Outcome, runOnDisk } from '../../fakeIo';
 import { clusterId, logGroup, region, toTrailRecord } from './calls';
 import { createdMs, type History } from './history';
 import { findExpiredMs, findRetention, listStreams } from './storedLog';
-import { type Input, type Way, ways } from './ways';
+import { cachedWay, type Input, type Way, ways } from './ways';
 
 export interface AuditRun extends Outcome {
   readonly way: Way;
 }
 
-export async function playHistory(history: History): Promise<readonly AuditRun[]> {
+interface PlayedHistory {
+  readonly runs: readonly AuditRun[];
+  /** The audit of the log group with its cache and the last night's checkpoint. Undefined without nights. */
+  readonly verified: AuditRun | undefined;
+}
+
+export async function playHistory(history: History): Promise<PlayedHistory> {
   const { now } = Date;
   const awsFiles = await makeAwsFiles();
   const endpoint = await startEndpoint();
@@ -42,7 +48,8 @@ async function runCommands(
   history: History,
   endpoint: Endpoint,
   folder: string,
-): Promise<readonly AuditRun[]> {
+): Promise<PlayedHistory> {
+  const checkpoint = path.join(folder, 'checkpoint.json');
   const cache = path.join(folder, 'cache');
   const saved = path.join(folder, 'saved.jsonl');
   const args: Readonly<Record<Input, readonly string[]>> = {
@@ -57,16 +64,26 @@ async function runCommands(
     goTo(nightMs, history, endpoint);
     await runToEnd('audit', logGroup, '--cache', cache);
   }
+  const hasNights = history.nightsMs.length > 0;
+  if (hasNights) await runToEnd('checkpoint', logGroup, '--output', checkpoint);
   goTo(history.auditMs, history, endpoint);
   await runToEnd('fetch', logGroup, '--format', 'cloudwatch', '--output', saved);
   const period = new Date(history.month.from).toISOString().slice(0, 'YYYY-MM'.length);
   const options = ['--period', period, '--format', 'json', '--fail-on', 'medium'];
+  let verified: AuditRun | undefined;
+  if (hasNights) {
+    // An audit updates its cache, so this one gets a copy.
+    const copy = path.join(folder, 'copy');
+    cpSync(cache, copy, { recursive: true });
+    const inputs = [logGroup, '--cache', copy, '--checkpoint', checkpoint];
+    verified = { way: cachedWay, ...(await runOnDisk(['audit', ...inputs, ...options])) };
+  }
   const runs: AuditRun[] = [];
   for (const way of ways) {
     const inputs = way.flatMap((input) => args[input]);
     runs.push({ way, ...(await runOnDisk(['audit', ...inputs, ...options])) });
   }
-  return runs;
+  return { runs, verified };
 }
 
 async function runToEnd(...args: readonly string[]): Promise<void> {

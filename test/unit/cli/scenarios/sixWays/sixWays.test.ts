@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { caseCount } from '../../../../host/caseCount';
 import { testEnvironment } from '../../../../host/testEnvironment';
-import { findDisagreements } from './agreement';
+import { findDisagreements, findTakenIncidents } from './agreement';
 import { formatCall } from './calls';
 import { between, type ChoiceRanges, type Choices, drawChoices } from './choices';
 import { composeHistory } from './history';
@@ -57,14 +57,24 @@ const plots: Readonly<Record<string, Partial<ChoiceRanges>>> = {
     runsAfterMonth: constant(true),
     misdeed: constantFrom(undefined, 'backup shared'),
   },
+  'a stream is deleted after a night has cached it @slow': {
+    retentionDays: constantFrom(400, Infinity),
+    nightsApartDays: constant(25),
+    misdeed: constant('stream deleted'),
+    misdeedTiming: constant('afterwards'),
+  },
 };
 
 async function assertOneVerdict(choices: Choices): Promise<void> {
   const history = composeHistory(choices);
-  const verdicts = (await playHistory(history)).map((run) => readVerdict(run, history));
+  const { runs, verified } = await playHistory(history);
+  const verdicts = runs.map((run) => readVerdict(run, history));
   const faults = verdicts.flatMap((verdict) => [
     ...findUntruths(verdict, history),
     ...verdicts.flatMap((other) => findDisagreements(verdict, other, history)),
+    ...(verdict.way === verified?.way
+      ? findTakenIncidents(verdict, readVerdict(verified, history))
+      : []),
   ]);
   const story = [
     ...history.calls.flatMap((call) =>

@@ -15,10 +15,12 @@ export type Input =
 
 export type Way = readonly Input[];
 
+export const cachedWay: Way = ['log group', '--cache'];
+
 /** In the order in which they are audited, so the cache's folder is up to date. */
 export const ways: readonly Way[] = [
   ['log group'],
-  ['log group', '--cache'],
+  cachedWay,
   ['cache folder'],
   ['log group', 'trail'],
   ['saved file', 'trail'],
