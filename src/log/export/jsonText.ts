@@ -18,7 +18,8 @@ export function indentedJson(value: unknown, step = '  '): string {
   return JSON.stringify(value, undefined, step).replace(/[^\t\n]+/g, escapeUnprintable);
 }
 
-function escapeUnprintable(json: string): string {
+/** Escapes the control, bidi and format characters in one line of JSON. */
+export function escapeUnprintable(json: string): string {
   // Skipping ASCII first is much faster than testing it for Unicode properties.
   return json.replace(/[^ -~]+/g, (run) => run.replace(unprintable, escapeUnits));
 }

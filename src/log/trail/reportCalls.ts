@@ -7,6 +7,7 @@ import { looksLikeClientLog } from '../client/lines/looksLikeClientLog';
 import { hasEventTrace } from '../containers/notes/eventTraces';
 import { plainName } from '../containers/fields/fieldNames';
 import { type JsonMembers, textsAt } from '../containers/json/parsedJson';
+import { escapeUnprintable } from '../export/jsonText';
 import { callCell } from '../reference/trailEvents';
 
 /** Without the word `eventVersion`, a reader takes the error of a refused call for that of a client. */
@@ -30,7 +31,8 @@ function formatEntry(json: string): string {
   const rest = Object.entries(record).filter(
     ([own]) => !/^event(?:source|name)$/.test(plainName(own)),
   );
-  return JSON.stringify({ action, ...Object.fromEntries(rest) }, encodeImitation);
+  const entry = { action, ...Object.fromEntries(rest) };
+  return escapeUnprintable(JSON.stringify(entry, encodeImitation));
 }
 
 /** A caller chooses names and parameters. One that imitates a record or a log is percent-encoded, letters too. */
