@@ -49,11 +49,15 @@ export function describeTrail(event: TrailEvent, column: TrailColumn): HoverDesc
           ['ARN', identity.arn],
           [l10n.t('Account'), identity.account],
           ['MFA', identity.mfa],
+          [l10n.t('Federated user'), identity.person?.federatedUser],
           [l10n.t('Source identity'), identity.person?.sourceIdentity],
           [l10n.t('On behalf of'), identity.person?.userId],
           [l10n.t('Identity store'), identity.person?.identityStore],
+          [l10n.t('Delegated to account'), identity.person?.delegateAccount],
         ),
-        'For a role, the name of its session follows the slash.',
+        identity.person?.federatedUser === undefined
+          ? 'For a role, the name of its session follows the slash.'
+          : 'The caller issued the federated user’s credentials, and chose its name.',
       );
     case 'from':
       return describeCell(
@@ -74,7 +78,7 @@ function acceptedSentence(event: TrailEvent): Phrase {
 
 function describeName(event: TrailEvent): HoverDescription {
   const { name, isServiceEvent, stream } = event;
-  const who = callerNameOf(event);
+  const who = callerNameOf(event) ?? (event.identity.person && l10n.t('Someone'));
   const caller = isServiceEvent
     ? prose('This was no API call: the service acted by itself.')
     : who === undefined

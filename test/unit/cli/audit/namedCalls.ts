@@ -13,6 +13,21 @@ export function roleSession(role: string, session: string, sourceIdentity?: stri
   };
 }
 
+export const provider = '444455556666';
+
+/** @param userName of the issuer; for root, the account's alias */
+export function federatedUser(name: string, type: 'IAMUser' | 'Root', userName?: string): object {
+  return {
+    type: 'FederatedUser',
+    arn: `arn:aws:sts::${account}:federated-user/${name}`,
+    sessionContext: { sessionIssuer: { type, userName } },
+  };
+}
+
+export function delegated(userIdentity: object): object {
+  return { ...userIdentity, invokedByDelegate: { accountId: provider } };
+}
+
 /** @param day 0 is the start of 1 March */
 export function backupDeletion(day: number, userIdentity: object) {
   const timeMs = Date.UTC(2026, 2, 1) + Math.round(day * 86_400) * 1000;
@@ -29,6 +44,16 @@ export function backupDeletion(day: number, userIdentity: object) {
   };
 }
 
+function protectionRemoval(day: number, userIdentity: object) {
+  return {
+    ...backupDeletion(day, userIdentity),
+    eventSource: 'logs.amazonaws.com',
+    eventName: 'PutLogGroupDeletionProtection',
+    requestParameters: { logGroupIdentifier: logGroup, deletionProtectionEnabled: false },
+    responseElements: null,
+  };
+}
+
 export const namedCalls = [
   backupDeletion(1, roleSession(signOnRole, 'accounting.one@example.org')),
   backupDeletion(2, { type: 'Root', userName: 'payments-prod' }),
@@ -37,11 +62,13 @@ export const namedCalls = [
     type: 'IdentityCenterUser',
     onBehalfOf: { userId, identityStoreArn: `arn:aws:identitystore::${account}:identitystore/d-1` },
   }),
-  {
-    ...backupDeletion(5, roleSession('LogAdmin', 'session-2', 'costs@example.org')),
-    eventSource: 'logs.amazonaws.com',
-    eventName: 'PutLogGroupDeletionProtection',
-    requestParameters: { logGroupIdentifier: logGroup, deletionProtectionEnabled: false },
-    responseElements: null,
-  },
+  protectionRemoval(5, roleSession('LogAdmin', 'session-2', 'costs@example.org')),
+];
+
+export const federatedAndDelegatedCalls = [
+  backupDeletion(1, federatedUser('Bobbie', 'IAMUser', 'broker')),
+  backupDeletion(2, federatedUser('Evelyn', 'Root', 'payments-prod')),
+  backupDeletion(3, federatedUser('Trudy', 'Root')),
+  backupDeletion(4, delegated(roleSession('HsmAdmin', 'session-1', 'on-call'))),
+  protectionRemoval(5, delegated(roleSession('LogAdmin', 'session-2', 'costs'))),
 ];
