@@ -18,7 +18,7 @@ import { formatWhereDiagnosis, isScript } from '../options/whereOption';
 
 type Entries = Parameters<typeof filterEntries>[1];
 
-/** Diagnoses a search that CloudWatch has not answered alone. The events are not kept, so an offer has no count. */
+/** Diagnoses a search by the events that were read for it. The events are not kept, so an offer has no count. */
 export class FetchDiagnosis {
   private readonly diagnoser: SearchDiagnoser;
   private readonly tally = new ValueTally();
@@ -62,10 +62,17 @@ export class FetchDiagnosis {
   suggestUsers(isWhole: boolean, io: Pick<Io, 'status'>): string {
     const { offer } = this.diagnose(isWhole, false, io);
     if (offer === undefined) return '';
-    const options = leavesOf(this.diagnoser.parse(offer.text).terms).flatMap(({ wanted }) =>
-      wanted.kind === 'user' ? wanted.values.map(({ text }) => `--user ${shellQuote(text)}`) : [],
-    );
+    const names = listUserNames(this.diagnoser.parse(offer.text));
+    const options = names.map((name) => `--user ${shellQuote(name)}`);
     return options.length === 0 ? '' : formatOffer(offer, options.join(' '));
+  }
+
+  /** The user names that it takes for misspelt so far. */
+  listDoubtedNames(io: Pick<Io, 'status'>): readonly string[] {
+    const { offer } = this.diagnose(false, false, io);
+    if (offer === undefined) return [];
+    const kept = new Set(listUserNames(this.diagnoser.parse(offer.text)));
+    return listUserNames(this.where).filter((name) => !kept.has(name));
   }
 
   private diagnose(isWhole: boolean, lacksSenders: boolean, io: Pick<Io, 'status'>): Diagnosis {
@@ -81,4 +88,15 @@ export class FetchDiagnosis {
     const proposals = diagnoser.propose(() => tally.values, context);
     return diagnoser.conclude(proposals, undefined, context);
   }
+}
+
+function listUserNames({ terms }: Search): readonly string[] {
+  return leavesOf(terms).flatMap(({ wanted }) =>
+    wanted.kind === 'user' || wanted.kind === 'by' ? wanted.values.map(({ text }) => text) : [],
+  );
+}
+
+/** Whether a search names a user, and nothing else in it looks wrong before any event is read. */
+export function needsNameCheck(where: Search): boolean {
+  return listUserNames(where).length > 0 && diagnoseWithoutEvents(where).sentences.length === 0;
 }
