@@ -189,8 +189,9 @@ describe('CloudHSM’s own calls in saved CloudTrail events @slow', () => {
       ...times(20, (day) => deleteBackupCall(day + 1, `backup-${day}`)),
       ...times(9, (at) => deleteBackupCall(15.5 + at / 1e4, `backup-x${at}`)),
     ]);
+    const backups = times(9, (at) => `backup-x${at}`).join(', ');
     assert.deepEqual(findings, [
-      'medium: mallory deleted 9 backups (DeleteBackup from 192.0.2.1).',
+      `medium: mallory deleted 9 backups (DeleteBackup from 192.0.2.1). The backups were ${backups}.`,
     ]);
   });
 
