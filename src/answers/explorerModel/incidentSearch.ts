@@ -20,7 +20,8 @@ export function findIncidentById(
   const all = [...incidents, ...reviewed];
   return (
     all.find(({ incident }) => incident.id === id) ??
-    all.find(({ incident }) => incident.record.possibleIds().includes(id))
+    all.find(({ incident }) => incident.record.possibleIds().includes(id)) ??
+    all.find(({ incident }) => incident.hasOutgrown(id))
   );
 }
 

@@ -7,6 +7,10 @@ import {
   type BaselineEntry,
 } from '../../cluster/findings/incidents/baselineEntries';
 import {
+  describeAddedCalls,
+  type EarlierIncident,
+} from '../../cluster/findings/incidents/outgrownIds';
+import {
   comparesHsms,
   findUndecidedUsers,
   hasHoleSince,
@@ -64,12 +68,20 @@ export function buildAlerts(
     return reports.map((report) => ({ ...report, novelty, news: [] }));
   }
   const findEntry = createEntryFinder(baseline, verdict, reports);
+  const earlier = listIncidents(baseline);
   return reports.map((report): Alert => {
     const before = baseline.converted.get(report.fingerprint) ?? findEntry(report);
-    if (before === undefined) return { ...report, novelty: 'new', news: [] };
+    if (before === undefined)
+      return { ...report, novelty: 'new', news: describeAddedCalls(report.finding.plain, earlier) };
     if (before === 'covered') return { ...report, novelty: 'unchanged', news: [] };
     return compareWithEntry(report, before, baseline, verdict);
   });
+}
+
+function listIncidents({ results }: Baseline): readonly EarlierIncident[] {
+  return [...results.values()].flatMap(({ incident, lastUsecs }) =>
+    incident === undefined ? [] : { id: incident, timeUsecs: lastUsecs },
+  );
 }
 
 function compareWithEntry(
@@ -161,13 +173,12 @@ export function baselineNotes(
   if (baseline === undefined || baseline.results.size === 0) return [];
   if (!isSameCluster(baseline, verdict, clusters))
     return [l10n.t('Nothing shows that the baseline is of the same cluster, so it hides nothing.')];
-  const ids = [...baseline.results.values()].flatMap(({ incident }) => incident ?? []);
   const grown = alerts.filter(({ news }) => news.length > 0).slice(0, maxNews);
   return [
     ...grown.map(({ finding: { incident, headline }, news }) =>
       l10n.t('New since the baseline, in {0}: {1}', incident ?? `“${headline}”`, formatNews(news)),
     ),
-    ...noteFormerIncidents(verdict, ids),
+    ...noteFormerIncidents(verdict, listIncidents(baseline)),
   ];
 }
 

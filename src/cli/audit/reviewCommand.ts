@@ -64,7 +64,7 @@ export const reviewCommand: CliCommand = {
     const named =
       typeof audited === 'number' || hasFailed
         ? undefined
-        : findNamedIncidents(args, audited.verdict, io);
+        : findNamedIncidents(args, audited.verdict, io, { isForReview: true });
     const open = named?.filter((one) => one.review === undefined) ?? [];
     if (named === undefined || !(await isConfirmed(open, args, io))) {
       printNote(io, l10n.t('no review was written.'));

@@ -20,19 +20,23 @@ export const givenIds = (args: CommandArgs): readonly string[] =>
 
 /**
  * The incidents that `--incident` names: by their id, its end, or an id from before the log grew.
+ * @param isForReview refuses an id from before an incident gained calls, because whoever gives it has not seen those
  * @returns undefined after printing an error
  */
 export function findNamedIncidents(
   args: CommandArgs,
   { incidents }: Verdict,
   io: Pick<Io, 'complain'>,
+  { isForReview = false } = {},
 ): readonly Incident[] | undefined {
   const named = new Set<Incident>();
   for (const id of givenIds(args)) {
+    const hasOutgrown = (one: Incident): boolean => one.hasOutgrown(id);
     const matching = [
       (one: Incident) => one.id === id,
       (one: Incident) => one.id.endsWith(id),
       (one: Incident) => one.record.possibleIds().includes(id),
+      hasOutgrown,
     ].find((test) => incidents.some(test));
     const [found, ...others] = matching ? incidents.filter(matching) : [];
     if (found === undefined || others.length > 0) {
@@ -41,6 +45,12 @@ export function findNamedIncidents(
         ? '{0} matches several incidents: {1}. Give more of the id.'
         : 'no incident has the id {0}. Run “cloudhsm-logs audit” with the same logs, period and rules to list the ids.';
       printNote(io, l10n.t(sentence, quoted(id), ids ?? ''));
+      return undefined;
+    }
+    if (isForReview && matching === hasOutgrown) {
+      const sentence =
+        'the incident {0} has gained calls, and its id is now {1}. Read it with “cloudhsm-logs audit --incident”, then review the new id.';
+      printNote(io, l10n.t(sentence, id, found.id));
       return undefined;
     }
     named.add(found);

@@ -14,6 +14,7 @@ import { groupRecurrences, type IncidentPart } from './recurrences';
 import {
   measureExtent,
   findFormerReviews,
+  findOutgrownReviews,
   applyReviews,
   type IncidentExtent,
   type ReviewState,
@@ -25,7 +26,7 @@ export interface IncidentRecord extends ReviewState {
   readonly id: string;
   /** The ids that it may have had in an earlier audit. */
   readonly possibleIds: () => readonly string[];
-  /** The possible ids that a review names, other than `id`. */
+  /** Its earlier ids that a review names. */
   readonly formerIds: readonly string[];
   readonly extent: () => IncidentExtent;
 }
@@ -66,6 +67,7 @@ export function* groupFindings(
   const reviewOf = (part: IncidentPart): Review | undefined =>
     recordsOn(part).find(({ review }) => review)?.review;
 
+  const unmatched = reviews.filter(({ incident }) => !named.has(incident));
   const marks = new Map<Finding, Partial<Finding>>();
   const mark = (part: IncidentPart, more?: Partial<Finding>): void =>
     part.forEach((one) => marks.set(one, { review: reviewOf(part), ...more }));
@@ -76,14 +78,16 @@ export function* groupFindings(
     const records = distinct(all.flatMap(recordsOn));
     const left = all.filter((part) => reviewOf(part) === undefined);
     const last = distinct(all.map(reviewOf)).at(-1);
-    const lapsed = left.flatMap(recordsOn).find(({ lapsedReview }) => lapsedReview);
+    const outgrown = left[0] && findOutgrownReviews(left[0][0], unmatched);
+    const lapsed = left.flatMap(recordsOn).find(({ lapsedReview }) => lapsedReview) ?? outgrown;
+    const formerIds = [...records.flatMap((one) => one.formerIds), ...(outgrown?.ids ?? [])];
     const incident = {
       id,
       review: left.length === 0 ? last : undefined,
       lapsedReview: left.length === 0 ? undefined : (lapsed?.lapsedReview ?? last),
       news: lapsed?.news ?? (last && left[0] ? [formatRepeats(left[0], left, all)] : []),
       possibleIds: () => distinct(records.flatMap((one) => one.possibleIds())),
-      formerIds: distinct(records.flatMap((one) => one.formerIds)).filter((one) => one !== id),
+      formerIds: distinct(formerIds).filter((one) => one !== id),
       extent: once(() => measureExtent(all.flat().sort(byStart), context)),
     };
     return [incident];

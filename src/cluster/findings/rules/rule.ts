@@ -144,6 +144,11 @@ export function incidentIdUsecs(id: string): number {
   return stamp.test(id) ? msToUsecs(Date.parse(id.replace(stamp, '$1-$2-$3T$4:$5:$6Z'))) : NaN;
 }
 
+/** The rule in the id of an incident that is named after its subject; undefined for any other id. */
+export function ruleOfIncidentId(id: string): string | undefined {
+  return /^(.+)-[\da-f]{8}$/.exec(id)?.[1];
+}
+
 /** Whether a review applies here. It does unless both name a cluster, or both name HSMs, and no id is shared. */
 export function isOfCluster({ cluster = [], incident }: Review, ids: readonly string[]): boolean {
   // Of two ids in a record, an earlier version may have taken the other. A dated incident is the same anyway.

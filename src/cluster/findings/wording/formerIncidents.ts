@@ -2,10 +2,12 @@
 import * as l10n from '@vscode/l10n';
 import { secondUsecs } from '../../../log/time/units';
 import type { AuditContext } from '../activity/auditContext';
+import { callRules } from '../detect/calls/callRules';
 import type { NotTested } from '../detect/needs';
 import { idFromFinding } from '../incidents/incidentIds';
+import type { EarlierIncident } from '../incidents/outgrownIds';
 import { formatSome } from '../../phrases';
-import { incidentIdUsecs, type RuleId } from '../rules/rule';
+import { incidentIdUsecs, ruleOfIncidentId, type RuleId } from '../rules/rule';
 import { distinct } from '../../series';
 import type { Incident } from './incident';
 
@@ -15,24 +17,36 @@ interface Audit {
   readonly notTested: readonly NotTested[];
 }
 
-/** @param ids of earlier incidents; those that this audit still has, or that are outside its period, are skipped */
+const rulesOnCalls: ReadonlySet<RuleId> = new Set([
+  ...callRules,
+  'log-deleted',
+  'retention-changed',
+  'protection-turned-off',
+]);
+
+/** @param earlier those that this audit may still have, or that are outside its period, are skipped */
 export function noteFormerIncidents(
   { incidents, context, notTested }: Audit,
-  ids: readonly string[],
+  earlier: readonly EarlierIncident[],
 ): readonly string[] {
   const { facts } = context;
   const { fromUsecs, isPart } = facts;
   const own = new Set(incidents.flatMap(({ id, formerIds }) => [id, ...formerIds]));
   const isInTime = (time: number): boolean =>
     time + secondUsecs > Math.max(fromUsecs, facts.firstUsecs) && time <= facts.endUsecs;
-  // An observation counts as resolved only if its rule was tested in this audit.
-  const isTested = (id: string): boolean => {
-    const rule = context.rule(id.replace(/-[\da-f]{8}$/, '') as RuleId);
-    return rule !== undefined && notTested.every((one) => one.rule.id !== rule.id);
+  const mayRemain = (rule: RuleId, timeUsecs: number): boolean =>
+    incidents.some(
+      ({ findings: [first] }) => first?.rule.id === rule && first.plain.growth?.spans(timeUsecs),
+    );
+  const wouldBeSeen = ({ id, timeUsecs }: EarlierIncident): boolean => {
+    const rule = ruleOfIncidentId(id) as RuleId | undefined;
+    if (rule === undefined) return isInTime(incidentIdUsecs(id));
+    // An observation counts as resolved only if its rule was tested in this audit.
+    if (!context.rule(rule) || notTested.some((one) => one.rule.id === rule)) return false;
+    return !rulesOnCalls.has(rule) || (isInTime(timeUsecs) && !mayRemain(rule, timeUsecs));
   };
-  const absent = distinct(ids).filter(
-    (id) => !own.has(id) && (isInTime(incidentIdUsecs(id)) || isTested(id)),
-  );
+  const missed = earlier.filter((one) => !own.has(one.id) && wouldBeSeen(one));
+  const absent = distinct(missed.map(({ id }) => id));
   if (isPart || absent.length === 0) return [];
   const names = new Set(incidents.flatMap((incident) => incident.record.possibleIds()));
   for (const { plain } of incidents.flatMap(({ findings }) => findings))

@@ -80,6 +80,11 @@ export class Incident implements ReviewState {
     return this.edges();
   }
 
+  /** Whether it had this id before it gained calls. */
+  hasOutgrown(id: string): boolean {
+    return this.findings[0]?.plain.growth?.findAdded(id) !== undefined;
+  }
+
   /** The finding that the headline is mainly about. */
   get lead(): DescribedFinding | undefined {
     return this.topics()[0]?.merged;

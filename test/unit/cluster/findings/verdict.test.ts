@@ -349,7 +349,7 @@ describe('an incident of an earlier audit', () => {
   ) =>
     noteFormerIncidents(
       { incidents: [], context: contextOfLines([lateStart, ...lines], scope), notTested },
-      [id],
+      [{ id, timeUsecs: NaN }],
     ).map((note) => note.replace(id, 'ID'));
   const gone = ['Reported earlier, and no longer an incident: ID.'];
   const lines = [login, ...routine(8)];
@@ -381,11 +381,11 @@ describe('an incident of an earlier audit', () => {
     const { incidents, context } = verdictOfFindings([
       finding('burst', [1], { anchor: { subject: '7', isDated: false } }),
     ]);
-    const ids = incidents.map(({ id }) => id);
+    const earlier = incidents.map(({ id }) => ({ id, timeUsecs: NaN }));
     assert.deepEqual(
       [incidents, []].map(
         (current) =>
-          noteFormerIncidents({ incidents: current, context, notTested: [] }, ids).length,
+          noteFormerIncidents({ incidents: current, context, notTested: [] }, earlier).length,
       ),
       [0, 1],
     );

@@ -107,7 +107,9 @@ describe('the reasons for an export', () => {
 
 describe('the note on an earlier incident', () => {
   const notes = (id: string, incidents: Verdict['incidents'] = []) =>
-    noteFormerIncidents({ incidents, context: quietContext(), notTested: [] }, [id]);
+    noteFormerIncidents({ incidents, context: quietContext(), notTested: [] }, [
+      { id, timeUsecs: NaN },
+    ]);
 
   it('is given only if the log covers its time', () => {
     const { firstUsecs, endUsecs } = quietContext().facts;
