@@ -109,6 +109,31 @@ describe('the findings of a cluster whose log has no incident', () => {
     }
   });
 
+  it('open a grown incident from the link with its earlier id, and show its review', async () => {
+    const card = (text: string) => explorer.findings.locator('.incident', { hasText: text });
+    deleteBackup('eve');
+    await openFindings();
+    await card('eve deleted').getByRole('button', { name: 'Copy link' }).click();
+    const link = await explorer.waitForCopiedLink();
+    await card('eve deleted').getByRole('button', { name: 'Mark as reviewed…' }).click();
+    await window().page.getByText('What did the review find').first().waitFor();
+    await window().enter('Ticket 4711');
+    await window().page.getByText('Who reviewed it?').first().waitFor();
+    await window().enter('Security');
+    await heading('No open incidents').waitFor();
+
+    deleteBackup('second', { type: 'IAMUser', userName: 'eve' });
+    await editorAction(window(), 'Reload Events');
+    await waitForText('eve deleted 2 backups');
+    await window().runCommand('View: Close All Editors');
+    await explorer.openLink(link);
+    const grown = card('eve deleted 2 backups').and(explorer.page.locator('.isChosen'));
+    await grown.getByText('1 more call (eve deleted backup-secondxxxxx).').waitFor();
+    await grown.getByText('Ticket 4711 (Security').waitFor();
+    await grown.getByRole('button', { name: 'Mark as reviewed…' }).waitFor();
+    await takePicture(window(), 'grown-incident');
+  });
+
   it('say that Reload Events waits for CloudTrail, and keep their incidents meanwhile', async () => {
     const text = 'CloudTrail is being read again';
     const notice = explorer.findings.getByText(text);
