@@ -213,7 +213,8 @@ describe('cached events that CloudWatch has lost @slow', () => {
         '--checkpoint',
         group.pathOf('checkpoint.json'),
       ];
-      return (await runOnDisk(['audit', logGroup, ...inputs, '--until', '2026-03-17'])).stdout;
+      const period = ['--since', '2026-03-02', '--until', '2026-03-17'];
+      return (await runOnDisk(['audit', logGroup, ...inputs, ...period])).stdout;
     }
 
     it('still name who has deleted the stream of an HSM that had ended', async () => {

@@ -30,15 +30,17 @@ export function findDisagreements(
   });
 }
 
-/** With a checkpoint, an audit has every incident that it has without one. No history edits an event. */
-export function findTakenIncidents(plain: Verdict, verified: Verdict): readonly string[] {
+/** With a checkpoint, an audit has every incident and event that it has without one. No history edits an event. */
+export function findTakenByCheckpoint(plain: Verdict, verified: Verdict): readonly string[] {
   const isKept = (finding: Finding): boolean =>
     verified.findings?.some(
       (twin) => twin.incident === finding.incident && rankOf(twin) >= rankOf(finding),
     ) === true;
-  return (plain.findings ?? [])
+  const incidents = (plain.findings ?? [])
     .filter((finding) => finding.incident !== null && !isKept(finding))
-    .map((finding) => `${finding.subject}: a checkpoint takes away ${formatGrade(finding)}`);
+    .map((finding) => `${finding.subject}, ${formatGrade(finding)}`);
+  const spans = plain.spans.filter((span) => !verified.spans.includes(span));
+  return [...incidents, ...spans].map((taken) => `a checkpoint takes away ${taken}`);
 }
 
 function formatGrade(finding: Finding | undefined): string {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { caseCount } from '../../../../host/caseCount';
 import { testEnvironment } from '../../../../host/testEnvironment';
-import { findDisagreements, findTakenIncidents } from './agreement';
+import { findDisagreements, findTakenByCheckpoint } from './agreement';
 import { formatCall } from './calls';
 import { between, type ChoiceRanges, type Choices, drawChoices } from './choices';
 import { composeHistory } from './history';
@@ -73,7 +73,7 @@ async function assertOneVerdict(choices: Choices): Promise<void> {
     ...findUntruths(verdict, history),
     ...verdicts.flatMap((other) => findDisagreements(verdict, other, history)),
     ...(verdict.way === verified?.way
-      ? findTakenIncidents(verdict, readVerdict(verified, history))
+      ? findTakenByCheckpoint(verdict, readVerdict(verified, history))
       : []),
   ]);
   const story = [

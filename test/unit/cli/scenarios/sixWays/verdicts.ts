@@ -16,6 +16,11 @@ interface PrintedFinding {
   readonly sentence: string;
 }
 
+interface PrintedReport {
+  readonly findings: readonly PrintedFinding[];
+  readonly hsms: readonly { readonly name: string; readonly first: string; readonly last: string }[];
+}
+
 export interface Finding extends PrintedFinding {
   /** The call that it reports. A finding about several counts as one for each. */
   readonly call: Call | undefined;
@@ -29,12 +34,15 @@ export interface Verdict extends Facts {
   readonly code: number;
   /** Undefined if the audit has printed no report. */
   readonly findings: readonly Finding[] | undefined;
+  /** Each HSM, with the times of its first and last event. */
+  readonly spans: readonly string[];
 }
 
 export function readVerdict({ way, code, stdout }: AuditRun, history: History): Verdict {
-  const report = stdout === '' ? undefined : (JSON.parse(stdout) as { findings: PrintedFinding[] });
+  const report = stdout === '' ? undefined : (JSON.parse(stdout) as PrintedReport);
   const findings = report?.findings.flatMap((finding) => identify(finding, history));
-  return { way, name: way.join(' + '), code, findings, ...listFacts(way, history) };
+  const spans = report?.hsms.map(({ name, first, last }) => `${name} from ${first} to ${last}`) ?? [];
+  return { way, name: way.join(' + '), code, findings, spans, ...listFacts(way, history) };
 }
 
 function identify(finding: PrintedFinding, history: History): readonly Finding[] {
