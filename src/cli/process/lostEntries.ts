@@ -1,6 +1,6 @@
 /** Finds the entries of a saved log that a new output lacks. */
 import { hash } from 'node:crypto';
-import type { EventSpan } from '../../log/retention/unrecordedRetention';
+import type { EventSpan } from '../../log/retention/savedLogExpiry';
 import { dayMs, type MsRange } from '../../log/time/units';
 import type { SavedEntry } from './savedLog';
 
@@ -14,6 +14,8 @@ export interface SavedLogComparison {
   readonly losses: readonly LostEntries[];
   /** Of all entries of the file. */
   readonly file: EventSpan;
+  /** The time of the output's oldest entry, Unix ms. */
+  readonly oldestKeptMs: number;
 }
 
 /** Keeps only hashes. They are divided by day, because a `Set` holds at most 2^24 values. */
@@ -43,7 +45,11 @@ export async function findLostEntries(
   range: MsRange,
 ): Promise<SavedLogComparison> {
   const seen = new EntrySet();
-  for await (const entry of output) seen.add(entry);
+  let oldestKeptMs = Infinity;
+  for await (const entry of output) {
+    seen.add(entry);
+    oldestKeptMs = Math.min(oldestKeptMs, entry.timestamp);
+  }
   const losses = new Map<string, LostEntries>();
   let span: EventSpan = { firstMs: Infinity, lastMs: -Infinity };
   for await (const entry of file) {
@@ -53,7 +59,7 @@ export async function findLostEntries(
     const lost = losses.get(stream) ?? { firstMs: timestamp, lastMs: timestamp, count: 0 };
     losses.set(stream, { stream, count: lost.count + 1, ...widen(lost, timestamp) });
   }
-  return { losses: [...losses.values()], file: span };
+  return { losses: [...losses.values()], file: span, oldestKeptMs };
 }
 
 function widen({ firstMs, lastMs }: EventSpan, timeMs: number): EventSpan {

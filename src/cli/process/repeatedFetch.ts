@@ -1,7 +1,8 @@
 /** Decides whether a `fetch` may replace the file that it saved before, although events would be lost. */
 import * as l10n from '@vscode/l10n';
+import { formatRetention } from '../../cluster/checkpoints/retention';
 import { formatSome } from '../../cluster/phrases';
-import { findUnexpiredLosses } from '../../log/retention/unrecordedRetention';
+import { findUnexpiredLosses } from '../../log/retention/savedLogExpiry';
 import { formatFromTo } from '../../log/text/lists';
 import { printable } from '../../log/text/printable';
 import { formatEventCount } from '../../log/text/quantities';
@@ -11,10 +12,14 @@ import { HumanError } from '../../sources/humanError';
 import type { FetchedPeriod } from '../io';
 import type { LostEntries, SavedLogComparison } from './lostEntries';
 
-/** @throws HumanError if events would be lost that should not have expired, or that are of a fixed period */
+/**
+ * @param savedDays the retention that the file records
+ * @throws HumanError if events would be lost that should not have expired, or that are of a fixed period
+ */
 export function assertOnlyExpired(
-  { losses, file }: SavedLogComparison,
-  { hasEnded, streams, retentionDays, nowMs }: FetchedPeriod,
+  { losses, file, oldestKeptMs }: SavedLogComparison,
+  { hasEnded, streams, retentionDays: presentDays, nowMs }: FetchedPeriod,
+  savedDays: number | undefined,
 ): void {
   // A stream of unknown age counts as the one that was saved.
   const created = new Map(streams.map(({ name, creationTime = 0 }) => [name, creationTime]));
@@ -22,7 +27,8 @@ export function assertOnlyExpired(
     ...loss,
     isDeleted: (created.get(loss.stream) ?? Infinity) > file.lastMs,
   }));
-  const refused = hasEnded ? losses : findUnexpiredLosses(ofStreams, file, retentionDays, nowMs);
+  const facts = { file, savedDays, presentDays, oldestKeptMs, nowMs };
+  const refused = hasEnded ? losses : findUnexpiredLosses(ofStreams, facts);
   if (refused.length === 0) return;
   const formatLoss = (loss: LostEntries): string =>
     l10n.t(
@@ -33,7 +39,7 @@ export function assertOnlyExpired(
     );
   const cause = hasEnded
     ? l10n.t('The period has ended, so fetching it again can only lose events.')
-    : l10n.t('Was a stream deleted, the retention shortened, or another region or account read?');
+    : describeCause(savedDays, presentDays);
   throw new HumanError(
     l10n.t(
       'it was not replaced, because it may be the only copy of events that CloudWatch did not return: {0}. {1} To go on, move the file to a safe place, or give --output another name.',
@@ -43,7 +49,24 @@ export function assertOnlyExpired(
   );
 }
 
-/** The note on a file that was replaced. A shortened retention can look like expiry, so no loss is silent. */
+/** A shortened retention may remove its first event months later, when nobody remembers the change. */
+function describeCause(savedDays?: number, presentDays?: number): string {
+  const question = l10n.t(
+    'Was a stream deleted, the retention shortened, or another region or account read?',
+  );
+  if (savedDays === undefined) return question;
+  const saved = l10n.t(
+    'The file records that the retention was set to {0}.',
+    formatRetention(savedDays),
+  );
+  const present =
+    presentDays === undefined
+      ? l10n.t('The present retention could not be read.')
+      : l10n.t('It is now set to {0}.', formatRetention(presentDays));
+  return `${saved} ${present} ${question}`;
+}
+
+/** The note on a file that was replaced. */
 export function describeExpiredEntries({ losses }: SavedLogComparison): string | undefined {
   if (losses.length === 0) return undefined;
   return l10n.t(

@@ -139,6 +139,7 @@ describe('--format cloudwatch @slow', () => {
         logStreamName: first,
         timestamp,
         message,
+        ...(command[0] === 'fetch' && { savedRetentionDays: 10 }),
       });
     }
   });
