@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
-import { dayMs } from '../../../../src/log/time/units';
+import { dayMs, msToUsecs } from '../../../../src/log/time/units';
 import { mapCallParts } from '../../../../src/sources/clusterHealth/cachedCalls';
 import {
   AuditedGroup,
@@ -250,5 +250,174 @@ describe('overlapping account policies', () => {
       return listChanges(await group.audit(march));
     };
     assert.deepEqual([await audit(21), await audit(19)], [['medium 70'], []]);
+  });
+});
+
+/** Gives a log group a cache with these readings, in which all calls since day 0 are known. */
+function withReadings(
+  group: AuditedGroup,
+  ...read: readonly (readonly [day: number, retentionDays: number, policy: string | null])[]
+): AuditedGroup {
+  const readings = read.map(([day, days, policy]) => ({
+    atMs: dayToMs(day),
+    retentionMs: days * dayMs,
+    policy,
+  }));
+  const covered = [{ from: dayToMs(0), to: dayToMs(97) }];
+  const parts = mapCallParts(() => ({ value: [], covered }));
+  group.cache = { add: () => Promise.resolve({ calls: parts, readings, problems: [] }) };
+  return group;
+}
+
+describe('a policy that replaces another', () => {
+  const old = named('old', 20, 3653);
+  const baseline = named('baseline', 30, 30);
+  const listSerious = (verdict: Verdict) =>
+    listChanges(verdict).filter((one) => !one.startsWith('low'));
+  /** The new policy is made just before the deletion, or just after it. */
+  const listSwaps = (day: number, days = 3653) =>
+    [-0.01, 0.01].map((later) => [named('old', day), named('new', day + later, days)]);
+
+  it('protects nothing for 24 hours from a short policy, or from the log group’s own period', async () => {
+    for (const day of [70, 92])
+      for (const swap of listSwaps(day))
+        for (const short of [baseline, retentionSet(10, 30)]) {
+          const calls = [old, short, ...swap];
+          assert.deepEqual(listSerious(auditFiles(calls)), [`medium ${day}`]);
+          assert.deepEqual(listSerious(await auditGroup(calls, 3653, 'new')), [`medium ${day}`]);
+        }
+  });
+
+  it('makes the deletion Medium although the old policy is older than all known calls', async () => {
+    for (const swap of listSwaps(70))
+      for (const short of [baseline, retentionSet(10, 30)])
+        assert.deepEqual(listSerious(await auditGroup([short, ...swap], 3653, 'new')), [
+          'medium 70',
+        ]);
+  });
+
+  it('makes the deletion Medium if only a reading shows the short period, before or meanwhile', async () => {
+    for (const swap of listSwaps(92))
+      for (const day of [10, 92.5])
+        for (const policy of ['baseline', null]) {
+          const group = withReadings(new AuditedGroup(old, ...swap), [day, 30, policy]);
+          Object.assign(group.expireBefore(63), { retentionDays: 3653, retentionPolicy: 'new' });
+          assert.deepEqual(listSerious(await group.audit(march)), ['medium 92']);
+        }
+  });
+
+  it('has the deletion say which period applied in between', () => {
+    for (const swap of listSwaps(70))
+      assert.match(
+        auditFiles([old, baseline, ...swap]).findings.find(({ sentence }) =>
+          sentence.includes('deleted'),
+        )!.why,
+        /only after 24 hours\. Until then, the retention was 30 days\./,
+      );
+  });
+
+  it('keeps its previous period for 24 hours if it is an update', () => {
+    const calls = [old, baseline, named('baseline', 69.5, 3653), named('old', 70)];
+    assert.deepEqual(listSerious(auditFiles(calls)), ['medium 70']);
+  });
+
+  it('is new even if it has the name of one that was deleted in the same second', () => {
+    const calls = [old, baseline, named('old', 70), named('old', 70, 3653)];
+    assert.deepEqual(listSerious(auditFiles(calls)), ['medium 70']);
+  });
+
+  it('hides no cut that takes effect before it does', () => {
+    const calls = [old, named('new', 70, 3653), named('old', 70.1, 30)];
+    const swap = [named('newer', 70.8, 3653), named('new', 70.9)];
+    assert.deepEqual(listSerious(auditFiles([...calls, ...swap])), ['medium 70.9']);
+  });
+
+  it('hides no deletion of a policy that was written again just before', () => {
+    const calls = [baseline, named('new', 69.8, 3653), named('old', 69.9, 30), named('old', 70)];
+    assert.deepEqual(listSerious(auditFiles(calls)), ['medium 70']);
+  });
+
+  it('does not override a short period that the log group gets meanwhile', () => {
+    for (const swap of listSwaps(92))
+      assert.deepEqual(listSerious(auditFiles([old, ...swap, retentionSet(92.5, 7)])), [
+        'medium 92.5',
+      ]);
+  });
+
+  it('lets the deletion reach the events that expired until it took effect, and no later ones', async () => {
+    for (const swap of listSwaps(92)) {
+      const group = new AuditedGroup(old, baseline, ...swap).expireBefore(70);
+      Object.assign(group, { retentionDays: 3653, retentionPolicy: 'new' });
+      const auditFrom = async (day: number) =>
+        listSerious(await group.audit({ ...march, from: msToUsecs(dayToMs(day)) }));
+      assert.deepEqual([await auditFrom(62.5), await auditFrom(63.5)], [['medium 92'], []]);
+    }
+  });
+
+  it('leaves the deletion Low if it came a day earlier, or if another long policy applies', async () => {
+    const early = [named('new', 69, 3653), named('old', 70)];
+    const beside = listSwaps(70).map((swap) => [named('third', 40, 731), ...swap]);
+    for (const calls of [early, ...beside])
+      assert.deepEqual(listSerious(await auditGroup([old, baseline, ...calls], 3653, 'new')), []);
+  });
+
+  it('leaves a deletion Low that shortens nothing', () => {
+    const calls = [
+      named('old', 20, 180),
+      baseline,
+      named('new', 69.9, 3653),
+      named('baseline', 70),
+    ];
+    assert.deepEqual(listSerious(auditFiles(calls)), []);
+  });
+
+  it('fails no period whose first days have expired, if nothing shows a short period in between', async () => {
+    for (const swap of listSwaps(92, 30))
+      assert.deepEqual(
+        listChanges(await auditGroup([named('old', 20, 30), ...swap], 30, 'new')),
+        [],
+      );
+  });
+});
+
+describe('a short policy that has not taken effect', () => {
+  it('is reported in its own period, but has removed nothing of an earlier one', async () => {
+    for (const earlier of [[], [retentionSet(20, 35)], [policyCall(96.4, 400)]]) {
+      const group = new AuditedGroup(...earlier, policyCall(96.5, 30)).expireBefore(62);
+      group.retentionDays = 35;
+      const verdict = await group.audit(march);
+      assert.deepEqual([listChanges(verdict), verdict.laterRetention], [[], undefined]);
+      assert.equal(listChanges(await group.audit({})).at(-1), 'medium 96.5');
+    }
+  });
+
+  it('has removed nothing if it was deleted in time', async () => {
+    const audit = async (day: number) =>
+      listChanges(
+        await auditGroup([retentionSet(20, 35), policyCall(92, 30), policyCall(day)], 35),
+      );
+    assert.deepEqual([await audit(92.9), await audit(93.1)], [[], ['medium 92']]);
+  });
+
+  it('hides no cut that was made meanwhile', async () => {
+    const cut = (day: number) => [policyCall(day, 30), retentionSet(day + 0.1, 35)];
+    const undone = [...cut(92), retentionSet(92.8, 400), policyCall(92.9)];
+    assert.deepEqual(listChanges(await auditGroup(undone, 400)), ['medium 92']);
+    assert.deepEqual(listChanges(await auditGroup([retentionSet(20, 400), ...cut(96.2)], 35)), [
+      'medium 96.2',
+    ]);
+    const deleted = [
+      retentionSet(10, 35),
+      policyCall(20, 400),
+      policyCall(92, 30),
+      policyCall(92.1),
+    ];
+    assert.deepEqual(listChanges(await auditGroup(deleted, 35)), ['medium 92']);
+  });
+
+  it('counts if the log comes from files, which may have been saved days after their last event', () => {
+    assert.deepEqual(listChanges(auditFiles([retentionSet(20, 400), policyCall(96.4, 30)])), [
+      'medium 96.4',
+    ]);
   });
 });
