@@ -1,6 +1,6 @@
 /** What the settings and the streams of a log group mean for an audit. */
 import * as l10n from '@vscode/l10n';
-import { formatRetention, minRetentionDays } from '../../cluster/checkpoints/retention';
+import { formatRetention } from '../../cluster/checkpoints/retention';
 import { formatLength, formatName } from '../../cluster/phrases';
 import { explainLookUps } from '../../cluster/findings/detect/calls/callCoverage';
 import {
@@ -28,6 +28,7 @@ export function observeLogSafety(
   safety: GroupSafety,
   record: ClusterRecord,
   period: UsecsRange,
+  wantedDays: number,
 ): SourceCheck {
   const { settings, streams, deletions, retentionChanges, protectionChanges } = safety;
   const unlisted =
@@ -50,20 +51,24 @@ export function observeLogSafety(
   };
   return {
     rules: Object.keys(reasons),
-    groups: () => [...findWeakSettings(safety), ...findLateStreams(safety, record)].map(groupOfOne),
+    groups: () =>
+      [...findWeakSettings(safety, wantedDays), ...findLateStreams(safety, record)].map(groupOfOne),
     notTested: Object.entries(reasons).flatMap(([rule, reason]) =>
       reason === undefined ? [] : { rule, reason: printable(reason, 1000) },
     ),
   };
 }
 
-function* findWeakSettings({ logGroup: subject, settings }: GroupSafety): Iterable<Observation> {
+function* findWeakSettings(
+  { logGroup: subject, settings }: GroupSafety,
+  wantedDays: number,
+): Iterable<Observation> {
   const {
     retentionDays = Infinity,
     retentionPolicy,
     hasDeletionProtection = true,
   } = settings.value ?? {};
-  if (retentionDays < minRetentionDays) {
+  if (retentionDays < wantedDays) {
     const headline = l10n.t(
       'The log group keeps events for only {0}',
       formatRetention(retentionDays),

@@ -94,6 +94,7 @@ export class AuditedGroup {
   };
   files: Readonly<Record<string, string>> = {};
   levels: object = {};
+  thresholds: object = {};
   cache: CallCache | undefined;
   /** Matches `facts`, or `trail` and the name of the calls. */
   denied: RegExp | undefined;
@@ -124,7 +125,8 @@ export class AuditedGroup {
     const logs = Array.from(texts, ([name, text]) => ({ name, log: AuditLog.of(text), ...more }));
     const listings = namedListings(this.files);
     const set = new LogSet(logs.map((log, at) => withListings(log, at === 0 ? listings : [])));
-    return atOnce(auditLogs(set, readRules(JSON.stringify({ levels: this.levels })), options));
+    const rules = readRules(JSON.stringify({ levels: this.levels, thresholds: this.thresholds }));
+    return atOnce(auditLogs(set, rules, options));
   }
 
   private listEvents(): readonly string[] {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { CheckpointTest } from '../../../../src/cluster/checkpoints/checkpointTest';
 import type { Verdict } from '../../../../src/cluster/findings/verdict';
 import { dayMs, msToUsecs } from '../../../../src/log/time/units';
 import { mapCallParts } from '../../../../src/sources/clusterHealth/cachedCalls';
@@ -419,5 +420,68 @@ describe('a short policy that has not taken effect', () => {
     assert.deepEqual(listChanges(auditFiles([retentionSet(20, 400), policyCall(96.4, 30)])), [
       'medium 96.4',
     ]);
+  });
+});
+
+describe('the threshold retentionDays', () => {
+  function keeping(days: number, wantedDays: number | undefined, ...calls: readonly TrailRecord[]) {
+    const thresholds = { retentionDays: wantedDays };
+    return Object.assign(new AuditedGroup(...calls), { retentionDays: days, thresholds });
+  }
+
+  const findShort = ({ findings }: Verdict) =>
+    findings.find(({ rule }) => rule.id === 'short-retention');
+
+  it('is the least period that a call may leave, and that the log group may have', async () => {
+    for (const [days, wantedDays, ofCall, ofGroup] of [
+      [180, 180, 'low', undefined],
+      [179, 180, 'medium', 'low'],
+      [14, 180, 'medium', 'medium'],
+      [400, 731, 'medium', 'low'],
+      [364, undefined, 'medium', 'low'],
+      [365, undefined, 'low', undefined],
+    ] as const) {
+      const group = keeping(days, wantedDays, retentionSet(69, days), retentionSet(70, days));
+      const verdict = await group.audit(march);
+      assert.deepEqual(listChanges(verdict), [`${ofCall} 69`, `${ofCall} 70`]);
+      assert.equal(findShort(verdict)?.level, ofGroup);
+    }
+  });
+
+  it('is named in the advice of both rules', async () => {
+    const { findings } = await keeping(180, undefined, retentionSet(70, 180)).audit(march);
+    const advised = findings.filter(({ rule }) => rule.advice?.includes('“retentionDays”'));
+    assert.deepEqual(advised.map(({ rule }) => rule.id).sort(), [
+      'retention-changed',
+      'short-retention',
+    ]);
+  });
+
+  it('excuses no cut that has removed events of the period, within it or after it', async () => {
+    for (const day of [70, 92]) {
+      const group = keeping(30, 30, retentionSet(20, 400), retentionSet(day, 30)).expireBefore(67);
+      assert.deepEqual(listChanges(await group.audit(march)), [`medium ${day}`]);
+    }
+  });
+
+  it('lets the usual period be set again, although days have expired by it', async () => {
+    const group = keeping(30, 30, ...[69, 70, 92].map((day) => retentionSet(day, 30)));
+    assert.deepEqual(listChanges(await group.expireBefore(67).audit(march)), ['low 69', 'low 70']);
+  });
+
+  it('excuses a cut to that period if the audit lacks nothing by it', async () => {
+    const group = keeping(180, 180, retentionSet(20, 400), retentionSet(70, 180));
+    assert.deepEqual(listChanges(await group.audit(march)), ['low 70']);
+    assert.deepEqual(listChanges(await group.audit({})), ['low 20', 'low 70']);
+  });
+
+  it('excuses no shortening since a checkpoint', async () => {
+    const checkpoint: CheckpointTest = {
+      ...{ name: 'april.json', sha256: '', madeAtMs: dayToMs(91), age: 6 * dayMs },
+      ...{ retentionDays: 400, result: 'unchanged', ranges: [], shortened: 'It was shortened.' },
+      events: {} as CheckpointTest['events'],
+    };
+    const { findings } = await keeping(180, 180).audit({ ...march, checkpoint });
+    assert.equal(findings.find(({ rule }) => rule.id === 'retention-changed')?.level, 'medium');
   });
 });

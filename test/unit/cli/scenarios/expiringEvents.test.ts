@@ -144,7 +144,7 @@ describe('a routine that looks rare once its first day has expired @slow', () =>
     assert.equal(await codeWith(baseline, { ...logs(1, 31), rules: teamRules('Own', 'eve') }), 1);
   });
 
-  for (const version of ['0.3.0', '0.4.0', '0.7.0']) {
+  for (const version of ['0.3.0', '0.4.0', '0.7.0', '0.19.0']) {
     it(`is not new to a baseline from ${version}, which had fewer rules or worded them differently`, async () => {
       const file = `test/fixtures/released/rareRoutine-${version}.sarif.gz`;
       const baseline = gunzipSync(readFileSync(file)).toString();

@@ -390,7 +390,7 @@ describe('the built-in rules', () => {
     assert.equal(found.filter((one) => one.startsWith('medium')).length, 9);
   });
 
-  it('have at most 25 thresholds in the manual, and accept all 72 @slow', () => {
+  it('have at most 26 thresholds in the manual, and accept all 73 @slow', () => {
     const manual = ['docs/findings.md', 'docs/rules-file.md']
       .map((page) => readFileSync(path.join(projectRoot, page), 'utf8'))
       .join('');
@@ -400,8 +400,8 @@ describe('the built-in rules', () => {
       all.filter(([name]) => manual.includes(`\`${name}\``)),
       offered,
     );
-    assert.ok(offered.length <= 25);
-    assert.equal(all.length, 72);
+    assert.ok(offered.length <= 26);
+    assert.equal(all.length, 73);
     const thresholds = Object.fromEntries(all.map(([name, one]) => [name, one.default]));
     assert.deepEqual(schemaFaults('rules', JSON.stringify({ thresholds })), []);
     assert.deepEqual(auditScenario(() => undefined, { thresholds }).notes.slice(0, 1), [
