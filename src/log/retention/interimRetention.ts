@@ -2,6 +2,7 @@
 import {
   type AccountPolicies,
   isApplied,
+  listVersionsSince,
   type PolicyVersion,
   policyDelayMs,
 } from './accountPolicies';
@@ -24,18 +25,22 @@ export function findInterimDays(
     .filter(({ readAtMs }) => endMs < readAtMs && readAtMs < endMs + policyDelayMs)
     .map(({ days }) => days);
   const least = Math.min(...[...called, ...read].filter((days) => days > 0));
-  const hasSuccessor = least < policies.findLongestDays(endMs + policyDelayMs);
+  const hasSuccessor = [endMs, endMs + policyDelayMs].some(
+    (atMs) => least < policies.findLongestDays(atMs),
+  );
   return hasSuccessor && !(findDaysAtEnd(ended, policies) <= least) ? least : undefined;
 }
 
 /** The period that was in effect until a policy ended; NaN if it is unknown. */
 function findDaysAtEnd(ended: PolicyVersion, policies: AccountPolicies): number {
-  const { days, toMs, effectMs = -Infinity } = ended;
+  const { toMs } = ended;
+  const version = listVersionsSince(ended, toMs).at(-1) ?? ended;
+  const { days, effectMs = -Infinity } = version;
   const inEffectDays = policies.findDaysInEffect(toMs - 1) || 0;
   const reading = policies.group.readings.findLast(({ readAtMs }) => readAtMs < toMs);
   // A version that never took effect may have updated one that no known call shows.
   if (effectMs > toMs) return Math.max(inEffectDays, reading?.days ?? NaN);
-  if (isApplied(ended) && days > 0) return inEffectDays;
+  if (isApplied(version) && days > 0) return inEffectDays;
   return Math.max(inEffectDays, reading && reading.readAtMs >= effectMs ? reading.days : days);
 }
 

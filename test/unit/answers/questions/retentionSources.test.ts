@@ -338,6 +338,22 @@ describe('a policy that replaces another', () => {
     assert.deepEqual(listSerious(auditFiles(calls)), ['medium 70']);
   });
 
+  it('hides no deletion if it is itself deleted before it takes effect', () => {
+    const swap = [named('new', 70, 3653), named('old', 70.1)];
+    const undone = [named('baseline', 70.8), named('new', 70.9)];
+    const calls = [retentionSet(10, 400), old, baseline, ...swap, ...undone];
+    assert.deepEqual(listSerious(auditFiles(calls)), ['medium 70.1']);
+  });
+
+  it('blames no call for the short period that applied all along', async () => {
+    const before = [retentionSet(10, 30), named('old', 20, 30), named('new', 92, 3653)];
+    for (const meanwhile of [
+      [named('old', 92.1), retentionSet(92.5, 30)],
+      [named('old', 92.1, 3653), named('old', 92.2)],
+    ])
+      assert.deepEqual(listChanges(await auditGroup([...before, ...meanwhile], 3653, 'new')), []);
+  });
+
   it('does not override a short period that the log group gets meanwhile', () => {
     for (const swap of listSwaps(92))
       assert.deepEqual(listSerious(auditFiles([old, ...swap, retentionSet(92.5, 7)])), [
