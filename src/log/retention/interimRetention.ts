@@ -36,7 +36,7 @@ function findDaysAtEnd(ended: PolicyVersion, policies: AccountPolicies): number 
   const { toMs } = ended;
   const version = listVersionsSince(ended, toMs).at(-1) ?? ended;
   const { days, effectMs = -Infinity } = version;
-  const inEffectDays = policies.findDaysInEffect(toMs - 1) || 0;
+  const inEffectDays = policies.findDaysInEffect(toMs - 1) ?? 0;
   const reading = policies.group.readings.findLast(({ readAtMs }) => readAtMs < toMs);
   // A version that never took effect may have updated one that no known call shows.
   if (effectMs > toMs) return Math.max(inEffectDays, reading?.days ?? NaN);
