@@ -18,7 +18,11 @@ interface PrintedFinding {
 
 interface PrintedReport {
   readonly findings: readonly PrintedFinding[];
-  readonly hsms: readonly { readonly name: string; readonly first: string; readonly last: string }[];
+  readonly hsms: readonly {
+    readonly name: string;
+    readonly first: string;
+    readonly last: string;
+  }[];
 }
 
 export interface Finding extends PrintedFinding {
@@ -41,7 +45,8 @@ export interface Verdict extends Facts {
 export function readVerdict({ way, code, stdout }: AuditRun, history: History): Verdict {
   const report = stdout === '' ? undefined : (JSON.parse(stdout) as PrintedReport);
   const findings = report?.findings.flatMap((finding) => identify(finding, history));
-  const spans = report?.hsms.map(({ name, first, last }) => `${name} from ${first} to ${last}`) ?? [];
+  const spans =
+    report?.hsms.map(({ name, first, last }) => `${name} from ${first} to ${last}`) ?? [];
   return { way, name: way.join(' + '), code, findings, spans, ...listFacts(way, history) };
 }
 
