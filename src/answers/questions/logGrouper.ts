@@ -53,7 +53,10 @@ export class LogGrouper {
   add(file: LogFile, batch: Batch): void {
     if (batch.client !== undefined) return;
     const { isLost, stream } = batch.context;
-    if (isLost === undefined) return this.addKept(file, batch);
+    if (isLost === undefined) {
+      this.addKept(file, batch);
+      return;
+    }
     const rows = Uint32Array.from({ length: batch.length }, (_, row) => row);
     groupLogEvents(this.lost, batch.select(rows.filter(isLost)).part, stream);
     this.addKept(file, batch.select(rows.filter((row) => !isLost(row))));
