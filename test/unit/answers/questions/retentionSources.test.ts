@@ -432,6 +432,19 @@ describe('a short policy that has not taken effect', () => {
     assert.deepEqual(listChanges(await auditGroup(deleted, 35)), ['medium 92']);
   });
 
+  it('hides no cut from an unknown period, even if it is shorter than that cut', async () => {
+    const cut = (day: number) => [policyCall(day, 7), retentionSet(day + 0.1, 35)];
+    assert.deepEqual(listChanges(await auditGroup(cut(96.3), 35)), ['medium 96.3']);
+    assert.deepEqual(listChanges(await auditGroup([...cut(92), policyCall(92.4)], 35)), [
+      'medium 92',
+    ]);
+  });
+
+  it('fails no expired days if it replaces the only policy, while events never expire', async () => {
+    const group = new AuditedGroup(policyCall(96.5), policyCall(96.501, 30)).expireBefore(66);
+    assert.deepEqual(listChanges(await group.audit(march)), []);
+  });
+
   it('counts if the log comes from files, which may have been saved days after their last event', () => {
     assert.deepEqual(listChanges(auditFiles([retentionSet(20, 400), policyCall(96.4, 30)])), [
       'medium 96.4',
