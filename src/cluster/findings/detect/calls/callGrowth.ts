@@ -11,7 +11,7 @@ import { endUsecsOf, hashOf, startUsecsOf } from '../../../series';
  * How many subjects are hashed at most for the subsets with one, two or more cuts. One cut finds calls that were added
  * before or after. Two find calls that were added on both sides, or that arrived late in between.
  */
-const maxSubjectsByCuts = [2_500_000, 500_000, 10_000, 5000, 5000, 5000];
+const maxSubjectsByCuts = [2_500_000, 60_000, 10_000, 5000, 5000, 5000];
 
 /** Names a group of observations after its members. */
 export function joinSubjects(sorted: readonly string[]): string {

@@ -40,9 +40,9 @@ describe('the earlier ids of an incident of calls', () => {
       assertRecognised(7, (position) => ((bits >> position) & 1) === 1);
   });
 
-  it('are recognised among 100 calls, with calls added on both sides or in the middle', () => {
-    assertRecognised(100, (position) => position < 40 || position >= 60);
-    assertRecognised(100, (position) => position === 50);
+  it('are recognised among 50 calls, with calls added on both sides or in the middle', () => {
+    assertRecognised(50, (position) => position < 24 || position >= 26);
+    assertRecognised(50, (position) => position === 25);
   });
 
   it('are recognised among 1,500 calls, with calls added on one side @slow', () => {
