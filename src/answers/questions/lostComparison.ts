@@ -8,11 +8,13 @@ import type { Steps } from '../../log/collections/slices';
 import { hsmIdIn } from '../../log/syntax/hsmId';
 import type { GroupedLogs } from './logGrouper';
 
-interface LostEventComparison {
+export interface LostEventComparison {
   /** The given ranges. Those that are missing say how many of their events the cache has. */
   readonly ranges: readonly ComparedRange[];
   /** Where the lost events differ from the checkpoint, at most one for each HSM and day. */
   readonly cacheDifferences: readonly ComparedRange[];
+  /** The days whose lost events the checkpoint confirms, as `identifyDay` names them. */
+  readonly provedDays?: ReadonlySet<string>;
 }
 
 /** @param ranges the comparison of the logs without the lost events */
@@ -27,21 +29,17 @@ export function* compareLostEvents(
   const withLost = groupBy(all, identifyDay);
   const lostDays = lostBoots.flatMap((boot) => [...boot.days.keys()].map((day) => ({ boot, day })));
   const lostKeys = new Set(lostDays.map(identifyDay));
-  const uncomparable = new Set(ranges.filter((one) => one.isOfLocalCopy).map(identifyDay));
   const hashesWithoutLost = new Set(ranges.flatMap(({ foundSha256 }) => foundSha256 ?? []));
-  const hashedDays = checkpoint.boots.flatMap((boot) =>
-    boot.blocks.map(({ day }) => ({ boot, day })),
-  );
-  const lastLostDays = findLastDays(lostDays);
-  const lastHashedDays = findLastDays(hashedDays);
-  const differs = (range: ComparedRange): boolean => {
-    if (hashesWithoutLost.has(range.foundSha256 ?? '')) return false;
-    const key = identifyDay(range);
-    // The cache may have been filled before the checkpoint was made, and then ends within a day.
-    if (range.reason === 'partial-block') return !lastLostDays.has(key);
-    // Events may have arrived after the checkpoint. On a day that it lacks, their loss is reported with their number.
-    if (range.earlier !== undefined) return !lastHashedDays.has(key) && !uncomparable.has(key);
-    return range.verdict === 'changed';
+  const isProved = (one: BootDay): boolean =>
+    withLost.get(identifyDay(one))?.every(({ verdict }) => verdict === 'same') === true;
+  const differs = ({ boot, day, verdict, reason, foundSha256 = '' }: ComparedRange): boolean => {
+    if (hashesWithoutLost.has(foundSha256)) return false;
+    // A cache may begin, end or pause within a day, but not between two days that it has whole.
+    if (reason === 'partial-block')
+      return [day - 1, day + 1].every(
+        (near) => lostKeys.has(identifyDay({ boot, day: near })) && isProved({ boot, day: near }),
+      );
+    return verdict === 'changed' || reason === 'masked';
   };
   return {
     ranges: ranges.map((range) =>
@@ -49,6 +47,7 @@ export function* compareLostEvents(
         ? { ...range, cached: countCached(range, withLost.get(identifyDay(range)) ?? []) }
         : range,
     ),
+    provedDays: new Set(lostDays.filter(isProved).map(identifyDay)),
     cacheDifferences: [...withLost].flatMap(([key, ofDay]) =>
       lostKeys.has(key) ? (ofDay.find(differs) ?? []) : [],
     ),
@@ -56,24 +55,14 @@ export function* compareLostEvents(
 }
 
 interface BootDay {
-  readonly boot: BootName;
+  readonly boot: Pick<BootName, 'hsm'>;
   /** UTC days since 1970. */
   readonly day: number;
 }
 
-/** A checkpoint of files may have a longer name for an HSM than the log group. */
-function identifyHsm({ boot: { hsm = '' } }: BootDay): string {
-  return hsmIdIn(hsm) ?? hsm;
-}
-
-function identifyDay(one: BootDay): string {
-  return `${one.day} ${identifyHsm(one)}`;
-}
-
-/** Each HSM's last day, as `identifyDay` gives it. */
-function findLastDays(days: readonly BootDay[]): ReadonlySet<string> {
-  const sorted = days.toSorted((one, other) => one.day - other.day);
-  return new Set(new Map(sorted.map((one) => [identifyHsm(one), identifyDay(one)])).values());
+/** Names an HSM's day. A checkpoint of files may have a longer name for the HSM than the log group. */
+export function identifyDay({ boot: { hsm = '' }, day }: BootDay): string {
+  return `${day} ${hsmIdIn(hsm) ?? hsm}`;
 }
 
 /** @param withLost the verdicts on the same HSM and day, with the lost events */

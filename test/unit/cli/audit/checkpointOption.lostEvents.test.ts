@@ -8,7 +8,7 @@ import { logGroup } from '../../../fixtures/containers/storedEvents';
 import { runOnDisk } from '../fakeIo';
 import { ExpiringGroup, hsms } from './expiringGroup';
 
-const [first] = hsms;
+const [first, second] = hsms;
 const released = (name: string): string => path.resolve('test/fixtures/released/lost-0.19.0', name);
 
 interface PrintedAudit {
@@ -28,15 +28,20 @@ describe('cached events that CloudWatch has lost @slow', () => {
   const read = (...names: readonly string[]): string =>
     readFileSync(group.pathOf(...names), 'utf8');
 
-  function replaceInEvent(at: number, text: RegExp | string, replacement: string): void {
-    const events = group.streams.get(first)!;
+  function replaceInEvent(
+    at: number,
+    text: RegExp | string,
+    replacement: string,
+    hsm: string = first,
+  ): void {
+    const events = group.streams.get(hsm)!;
     events[at] = { ...events[at]!, message: events[at]!.message.replace(text, replacement) };
   }
 
-  function exportKey(at: number): void {
-    replaceInEvent(at, 'CN_LOGIN (0xd)', 'CN_WRAP_KEY (0x1a)');
+  function exportKey(at: number, hsm: string = first): void {
+    replaceInEvent(at, 'CN_LOGIN (0xd)', 'CN_WRAP_KEY (0x1a)', hsm);
     const details = 'Log type : MGMT_KEY_DETAILS_LOG (1)\nPriv/Secret Key Handle : 262200\n';
-    replaceInEvent(at, /Log type[^]*/, `${details}Public Key Handle : 0\n`);
+    replaceInEvent(at, /Log type[^]*/, `${details}Public Key Handle : 0\n`, hsm);
   }
 
   function deleteStream(): void {
@@ -90,7 +95,10 @@ describe('cached events that CloudWatch has lost @slow', () => {
     for (const file of [source!.file, 'events.ndjson']) assert.match(read('out', file), /262200/);
     assert.match(read('out', 'README.txt'), /"lostByCloudWatch" says how many/);
     const report = read('out', 'report.html');
-    assert.match(report, /CloudWatch has lost 40 events in the .* has them from the cache\./);
+    assert.match(
+      report,
+      /CloudWatch has lost 40 events that are in the .* has them from the cache\./,
+    );
     assert.doesNotMatch(report, /hsm-a+ are gone|class="gap" style|"alarm">Missing/);
     const verify = async (logs: string, ...reference: readonly string[]): Promise<number> =>
       (await runOnDisk(['verify', logs, '--against', group.pathOf(...reference)])).code;
@@ -118,6 +126,47 @@ describe('cached events that CloudWatch has lost @slow', () => {
     assert.match(stdout, /read from the cache: 42\./);
     assert.doesNotMatch(stdout, /forged/);
   });
+
+  it('are not called forged if one of an earlier day arrived late, or the cache has paused', async () => {
+    const [late] = group.streams.get(first)!.splice(11, 1);
+    await group.writeCheckpoints(20);
+    group.streams.get(first)!.splice(11, 0, late!);
+    await group.fillCache([10.5]);
+    group.goTo(21, 15.5);
+    await runOnDisk(['summary', logGroup, '--cache', group.pathOf('cache')]);
+    deleteStream();
+    const { stdout } = await group.auditWithCache();
+    assert.match(stdout, /read from the cache: 32\./);
+    assert.doesNotMatch(stdout, /forged/);
+  });
+
+  it('stay although a new stream uses their sequence numbers again', async () => {
+    exportKey(11);
+    await group.fillCache([20]);
+    await group.writeCheckpoints(20);
+    group.remove(first, 0, 20);
+    replaceInEvent(0, 'No : 0x28', 'No : 0xb');
+    group.goTo(22);
+    assert.match((await group.auditWithCache()).stdout, /\[key-exported\]/);
+  });
+
+  for (const [checkpointDay, isConfirmed] of [
+    [1, false],
+    [35, true],
+  ] as const) {
+    it(`${isConfirmed ? 'make' : 'do not make'} an export routine if the checkpoint is of day ${checkpointDay}`, async () => {
+      for (const day of [2, 7, 12, 17, 22, 27, 32]) exportKey(2 * day);
+      exportKey(2 * 37, second);
+      await group.writeCheckpoints(checkpointDay);
+      await group.fillCache([35]);
+      deleteStream();
+      group.goTo(39);
+      const { stdout } = await group.auditWithCache('--since', '2026-04-06');
+      const hidden = /^high: signer exported key 262200 .*\n.*\n +This looks routine only because/m;
+      assert.equal(hidden.test(stdout), !isConfirmed, stdout);
+      assert.doesNotMatch(stdout, /\[key-exported\]/);
+    });
+  }
 
   const shifts = { 'the same timestamp': 0, 'an earlier timestamp': -1, 'a later one': 3_600_000 };
   for (const [name, shiftMs] of Object.entries(shifts)) {
@@ -167,10 +216,7 @@ describe('cached events that CloudWatch has lost @slow', () => {
         exportKey(11);
         events.splice(10, 1);
       },
-      'an event of another boot is invented': (events) => {
-        events.splice(11, 0, events[11]!);
-        replaceInEvent(11, 'counter : 0x1', 'counter : 0x9');
-      },
+      'an event is edited to look masked': () => replaceInEvent(11, 'signer', '***'),
     };
     for (const [name, forge] of Object.entries(forgeries)) {
       it(`open the incident again if ${name} in the cache`, async () => {
@@ -223,6 +269,12 @@ describe('cached events that CloudWatch has lost @slow', () => {
       replaceInEvent(19, /Log type[^]*/, 'Log type : MINIMAL_LOG_ENTRY (0)\n');
       recordCall(12, 'DeleteLogStream', { logStreamName: first });
       assert.match(await auditPeriod(deleteStream), /mallory deleted the log stream hsm-a+ /);
+    });
+
+    it('blame no brief cut for a stream that was deleted', async () => {
+      recordCall(12, 'PutRetentionPolicy', { retentionInDays: 14 });
+      recordCall(13, 'PutRetentionPolicy', { retentionInDays: 90 });
+      assert.doesNotMatch(await auditPeriod(deleteStream), /^medium: mallory/m);
     });
 
     it('still name who has cut the retention', async () => {
