@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
+import { systemClock } from '../../sources/clock';
 import { sampleConnectionName } from '../../sources/model/connection';
 import type { Connections } from '../../sources/connections/connections';
 import { HumanError } from '../../sources/humanError';
@@ -18,9 +19,10 @@ import {
   parentNodeOf,
 } from './nodes';
 import type { TreeTimeFormat } from './itemText';
-import { connectionId, nodeId, renderTreeItem } from './treeItems';
+import { connectionId, markWaiting, nodeId, renderTreeItem } from './treeItems';
 import { withRemedies } from './messageItems';
 import { NodeFactory } from './nodeFactory';
+import { SlowRows } from './slowRows';
 
 /** The connections that the tree shows. */
 export type TreeConnections = Pick<Connections, 'all' | 'problems' | 'source'>;
@@ -33,6 +35,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
   selection: readonly TreeNode[] = [];
   private readonly nodes: NodeFactory;
   private readonly rows: BranchRows;
+  private readonly slowRows: SlowRows;
   private roots: readonly ConnectionNode[] | undefined;
   /** Has the sample's clock, from when its rows are first listed. */
   private sampleTime: TreeTimeFormat | undefined;
@@ -59,6 +62,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
       logError,
       nowMs: time.nowMs,
     });
+    this.slowRows = new SlowRows(systemClock, (node) => this.changes.fire(node));
     this.setExpanded(sampleConnectionName, connections.all().length === 0);
   }
 
@@ -66,6 +70,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
     const isSample = connectionNodeOf(node)?.name === sampleConnectionName;
     const time = isSample ? (this.sampleTime ?? this.time) : this.time;
     const item = renderTreeItem(node, this.openLog, time);
+    if (this.slowRows.isWaiting(node)) markWaiting(item);
     if (node.kind === 'connection' && this.expandedIds.has(nodeId(node)))
       item.collapsibleState = vscode.TreeItemCollapsibleState.Expanded;
     // VS Code applies `collapsibleState` only to a row with a new id.
@@ -83,7 +88,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
       const sample = await this.connections.source(node.name).health?.();
       this.sampleTime ??= sample && this.time.withClock(() => sample.nowMs());
     }
-    return this.rows.childrenOf(node);
+    return this.slowRows.childrenOf(node, () => this.rows.childrenOf(node));
   }
 
   /** The connections, followed by the sample if it is shown. */
@@ -129,7 +134,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
 
   /** Fetches the next page of a list. */
   async loadMore(parent: ConnectionNode | ClusterNode): Promise<void> {
-    await listOf(parent).loadMore();
+    await this.slowRows.watch(parent, listOf(parent).loadMore());
     this.changes.fire(parent);
   }
 
@@ -187,7 +192,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
       if (!(error instanceof HumanError && mayBeResolved(error, connectionNodeOf(node)))) return;
       if (list.loaded.length > 0) return this.refresh(node);
       list.reset();
-      await this.fetchRows(node);
+      await this.slowRows.watch(node, this.fetchRows(node));
       // Redrawing the same error would lose a click on its remedy.
       if (String(list.error) !== String(error)) this.changes.fire(node);
     };
@@ -252,7 +257,7 @@ export class ClusterTree implements vscode.TreeDataProvider<TreeNode>, vscode.Di
    * until it has the new ones. In between, their menus run commands without a row.
    */
   private async redraw(node: TreeNode): Promise<void> {
-    await this.fetchRows(node);
+    await this.slowRows.watch(node, this.fetchRows(node));
     this.changes.fire(node);
   }
 

@@ -30,6 +30,18 @@ export function renderTreeItem(
   return item;
 }
 
+/** Says on a row that AWS has not answered. That comes first, because a narrow sidebar cuts off the rest. */
+export function markWaiting(item: vscode.TreeItem): void {
+  const waiting = vscode.l10n.t('waiting for AWS…');
+  const advice = vscode.l10n.t(
+    'AWS has not answered yet. Check your network or VPN, or finish signing in.',
+  );
+  item.iconPath = themeIcon('loading~spin');
+  item.description = [waiting, item.description].filter(Boolean).join(' · ');
+  item.tooltip = `${advice}\n${item.tooltip as string}`;
+  setAccessibleLabel(item, advice);
+}
+
 function itemOf(node: TreeNode, openLog: vscode.Command, time: TreeTimeFormat): vscode.TreeItem {
   switch (node.kind) {
     case 'connection':
