@@ -6,6 +6,7 @@ import { distinct } from '../../series';
 import type { Review } from '../rules/rule';
 import { ruleText, formatLevel } from '../rules/ruleWording';
 import type { Incident } from './incident';
+import { isDatedOutsideLog } from './unreadEdges';
 
 /** The text below the steps of an incident, which is the same in every front end. */
 export interface IncidentFooter {
@@ -73,6 +74,7 @@ export function describeEndedExceptions({ findings }: Incident): readonly string
 function formatUnreadRemark({ findings, unread, unreadEdges, timeUsecs, lastUsecs }: Incident) {
   // An incident about expired events already says that their time was not read, so the remark would only repeat it.
   if (findings.some(({ plain }) => plain.fault === 'expired-unseen')) return false;
+  if (findings.every(isDatedOutsideLog)) return false;
   if (unreadEdges.mayBeOlder)
     return l10n.t('It may have begun earlier, in the time that was not read.');
   const isCut = unreadEdges.mayBeLonger || unread.overlaps(timeUsecs, lastUsecs);

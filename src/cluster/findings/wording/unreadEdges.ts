@@ -27,17 +27,23 @@ export function findSeriesEdges(
   };
 }
 
-/** Only failures and states last. A command happened when its event says so, and the times of a lapse are known. */
+/** Whether its time comes from outside the log, as that of a call in CloudTrail. Unread events cannot add to it. */
+export function isDatedOutsideLog({ plain }: DescribedFinding): boolean {
+  return plain.anchor?.isDated === true;
+}
+
+/** Only failures and states last. The times of a command, a call and a lapse are known. */
+function isLasting(finding: DescribedFinding): boolean {
+  const { plain, isState } = finding;
+  if (plain.fault === 'expired-unseen' || isDatedOutsideLog(finding)) return false;
+  return isState || plain.question === 'failing';
+}
+
 export function findIncidentEdges(
   findings: readonly DescribedFinding[],
   context: AuditContext,
 ): UnreadEdges {
-  const lasting = context.facts.unread.isEmpty
-    ? []
-    : findings.filter(
-        ({ plain, isState }) =>
-          plain.fault !== 'expired-unseen' && (isState || plain.question === 'failing'),
-      );
+  const lasting = context.facts.unread.isEmpty ? [] : findings.filter(isLasting);
   if (lasting.length === 0) return { mayBeOlder: false, mayBeLonger: false };
   const rows = lasting.flatMap(({ plain }) => [...(plain.evidence ?? []), ...plain.rows]);
   const all = [...findings, ...rows].sort(byTime);
