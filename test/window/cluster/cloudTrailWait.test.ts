@@ -86,6 +86,33 @@ describe('the findings of a cluster whose log has no incident', () => {
     await heading('No open incidents').waitFor();
   });
 
+  it('show all of “Nothing is failing” below a warning that stays in sight', async () => {
+    deleteBackup('eve');
+    await openFindings();
+    await waitForText('eve deleted');
+    endpoint.faults.add({ kind: 'accessDenied' }, lookUps);
+    await editorAction(window(), 'Reload Events');
+    await waitForText('CloudTrail could not be read');
+    await takePicture(window(), 'below-warning');
+    const notices = (await explorer.findings.locator('.notices').boundingBox())!;
+    const line = (await explorer.findings.getByText('Nothing is failing').boundingBox())!;
+    const overlap = notices.y + notices.height - line.y;
+    assert.ok(overlap <= 0, `the warning covers ${overlap} pixels of the line`);
+  });
+
+  it('keep the exact time of a call after a fetch has failed', async () => {
+    deleteBackup('eve');
+    await openFindings();
+    const when = explorer.findings
+      .locator('.incident', { hasText: 'eve deleted' })
+      .locator('.when');
+    await when.waitFor();
+    endpoint.faults.add({ kind: 'accessDenied' }, { operation: 'GetLogEvents' });
+    await editorAction(window(), 'Reload Events');
+    await waitForText('UTC may be missing');
+    assert.doesNotMatch(await when.innerText(), /At least/);
+  });
+
   it('name two people of one role whole, and still fit a narrow window', async () => {
     const role = 'AWSReservedSSO_AWSAdministratorAccess_0123456789abcdef';
     for (const person of ['one', 'two'])
