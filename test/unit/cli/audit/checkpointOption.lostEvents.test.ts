@@ -162,9 +162,10 @@ describe('cached events that CloudWatch has lost @slow', () => {
       deleteStream();
       group.goTo(39);
       const { stdout } = await group.auditWithCache('--since', '2026-04-06');
-      const hidden = /^high: signer exported key 262200 .*\n.*\n +This looks routine only because/m;
+      const hidden =
+        /^high: signer exported key 262200 \[key-exported\]\n.*\n.*That does not count/m;
       assert.equal(hidden.test(stdout), !isConfirmed, stdout);
-      assert.doesNotMatch(stdout, /\[key-exported\]/);
+      assert.equal(stdout.includes('[key-exported]'), !isConfirmed);
     });
   }
 
