@@ -363,6 +363,28 @@ export const ofFiles: Readonly<Record<string, Expectation>> = {
     await exits(1, deletion)(line, reader);
     await prints(/known exceptions: 1/)(`${line} --rules rules.json`, reader);
   },
+  '"retentionDays": 180': async (rules, reader) => {
+    reader.save('rules.json', rules);
+    for (const [retentionInDays, isMedium] of [
+      [180, false],
+      [179, true],
+    ] as const) {
+      const call = {
+        ...deleteBackupCall(1, ''),
+        eventTime: '2026-03-10T03:00:00Z',
+        eventSource: 'logs.amazonaws.com',
+        eventName: 'PutRetentionPolicy',
+        requestParameters: { logGroupName: `/aws/cloudhsm/${cluster}`, retentionInDays },
+      };
+      reader.save('retention.json', JSON.stringify({ Records: [call] }));
+      const output = await outputOf(
+        'cloudhsm-logs audit exported/ retention.json --rules rules.json --all',
+        reader,
+      );
+      assert.match(output, /\[retention-changed\]/);
+      assert.equal(/^medium: .*\[retention-changed\]/m.test(output), isMedium, output);
+    }
+  },
   '"QuarterlyCleanup/': async (rules, reader) => {
     reader.save('rules.json', rules);
     for (const [role, check] of [
