@@ -33,7 +33,7 @@ export function* readActivityHistory(facts: RecordFacts): Steps<ActivityHistory>
   yield* eachInSteps(facts.record.logins.length, (number) => {
     const { user, sinceUsecs, event } = facts.record.logins.at(number);
     if (sinceUsecs === undefined || event === undefined || !(sinceUsecs < facts.toUsecs)) return;
-    if (facts.ignoredEvents?.has(event)) return;
+    if (facts.ignored?.events.has(event)) return;
     const own = getOrAdd(
       logins,
       user,
@@ -131,7 +131,7 @@ function* groupBySender(
   );
   yield* eachInSteps(refs.length, (at) => {
     const ref = refs[at] ?? noEvent;
-    if (facts.ignoredEvents?.has(ref)) return;
+    if (facts.ignored?.events.has(ref)) return;
     const event = facts.record.fieldsOf(ref);
     const { timeUsecs } = event;
     const act = timeUsecs < facts.toUsecs && facts.originalOf(ref) === ref && classify(event, ref);

@@ -1,5 +1,6 @@
 /** Events that may be forged could make a theft look routine. So the detectors also run without them. */
 import * as l10n from '@vscode/l10n';
+import type { UnprovedEvents } from '../activity/recordFacts';
 import { isSerious, rankOf } from '../rules/rule';
 import { type Departure, type Finding, listReasons } from './finding';
 
@@ -14,6 +15,7 @@ const unusualWork = new Set<Departure | undefined>(['new', 'more', 'off-hours', 
 export function selectHiddenWork(
   found: readonly Finding[],
   proved: readonly Finding[],
+  unproved: UnprovedEvents,
 ): readonly Finding[] {
   const ranks = new Map<string, number>();
   for (const finding of found)
@@ -21,11 +23,15 @@ export function selectHiddenWork(
       ranks.set(act, Math.max(rankOf(finding.level), ranks.get(act) ?? -1));
   const isReported = (finding: Finding): boolean =>
     identifyActs(finding).every((act) => (ranks.get(act) ?? -1) >= rankOf(finding.level));
+  // Some detectors read the record, and so see the unproved events in both runs.
+  const hasProvedEvent = ({ rows }: Finding): boolean =>
+    rows.some(({ events }) => events.some((event) => !unproved.events.has(event)));
   const caveat = l10n.t(
     'That does not count cached events which CloudWatch has lost, and which the checkpoint cannot confirm.',
   );
   return proved
-    .filter((one) => isSerious(one.level) && unusualWork.has(one.question) && !isReported(one))
+    .filter((one) => isSerious(one.level) && unusualWork.has(one.question))
+    .filter((one) => hasProvedEvent(one) && !isReported(one))
     .map((one) => ({ ...one, why: (rows) => [...listReasons(one, rows), caveat] }));
 }
 

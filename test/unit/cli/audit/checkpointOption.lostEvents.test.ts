@@ -169,6 +169,17 @@ describe('cached events that CloudWatch has lost @slow', () => {
     });
   }
 
+  it('are no silence of their users, although the checkpoint cannot confirm them', async () => {
+    await group.writeCheckpoints(1);
+    await group.fillCache([39]);
+    group.goTo(39.5, 38.5);
+    const { incidents } = await audit();
+    assert.deepEqual(
+      incidents.map(({ id }) => id.replace(/-\w+$/, '')),
+      ['log-changed'],
+    );
+  });
+
   const shifts = { 'the same timestamp': 0, 'an earlier timestamp': -1, 'a later one': 3_600_000 };
   for (const [name, shiftMs] of Object.entries(shifts)) {
     it(`do not replace CloudWatch’s text of an event that is cached with ${name}`, async () => {
