@@ -5,7 +5,11 @@ import type { Verdict } from '../../../../src/cluster/findings/verdict';
 
 const ids = ['20260416-234109-00d8', '20260310-102552-00d8', 'not-audited-25c3307b'];
 const verdict = {
-  incidents: ids.map((id, at) => ({ id, record: { possibleIds: () => [`former-${at}`] } })),
+  incidents: ids.map((id, at) => ({
+    id,
+    record: { possibleIds: () => [`former-${at}`] },
+    hasOutgrown: () => false,
+  })),
 } as unknown as Verdict;
 
 function resolveIds(...incident: string[]): readonly string[] | string {
